@@ -18,6 +18,8 @@ test("a log and a history open as recordings, which neither branch nor become li
   const [panel, sentence] = [page.locator(".panel.recording"), page.locator(".sentence")];
   await panel.getByText(/with 3 nodes and 4 messages\..*cannot branch/).waitFor();
   await sentence.getByText("shop logs: hears that there is no book").waitFor();
+  await page.locator(".space-time .labels").getByText("hears that there is no book").waitFor();
+  assert.match(await page.locator(".clock").first().innerText(), /^step \d+$/);
   assert.equal(await button(page, "Crash").isVisible(), false);
   await page.locator(".tools .view-menu > summary").click();
   assert.deepEqual(await page.locator(".lower-views button").allInnerTexts(),

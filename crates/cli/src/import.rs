@@ -6,6 +6,7 @@ use crate::file_kind::{self, Kind};
 use crate::option_values::{number, text};
 use crate::out::{CliError, ExitStatus, Out, print_to_stderr, unexpected};
 use faultline_lab::decode_text;
+use faultline_lab::recording::Validity;
 use faultline_traces::{
     BYTES_MAX, CheckOptions, ConsistencyModel, Imported, NEEDS_EXPRESSION, Options,
 };
@@ -32,7 +33,7 @@ faultline open shows a trace, or its recording, in the browser.
                       for a history of transactions: the models that it must satisfy, joined by
                       commas, such as read-committed; without it strict-serializable
 
-Exit code: 0 it was read, whatever its verdict; 2 bad input.
+Exit code: 0 it was read, and is valid or has no verdict; 1 not valid; 2 bad input; 3 undecided.
 ";
 
 /// For how many findings the operations that show them are printed.
@@ -68,18 +69,27 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     let read = |bytes: &[u8]| import(&name, bytes, &options, &check_options);
     let imported = file_kind::read(&name, BYTES_MAX, Kind::is_trace, read)?;
     let summary = if is_json { counts(&imported) } else { in_words(&imported) };
+    let status = exit_status(&imported);
     file.iter().for_each(|file| file_ending::warn_unless(Format::Json, "recording", file));
     match file.as_deref() {
         Some("-") => {
             print_to_stderr(&summary);
             out.line(&file_of(&imported)?)?;
-            return Ok(ExitStatus::Success);
+            return out.end(status);
         }
         Some(file) => out.files.write(file, file_of(&imported)?)?,
         None => {}
     }
     out.line(&summary)?;
-    Ok(ExitStatus::Success)
+    out.end(status)
+}
+
+fn exit_status(imported: &Imported) -> ExitStatus {
+    match imported.recording.verdict.as_ref().map(|verdict| verdict.validity) {
+        None | Some(Validity::Valid) => ExitStatus::Success,
+        Some(Validity::Invalid) => ExitStatus::Broken,
+        Some(Validity::Unknown) => ExitStatus::Undecided,
+    }
 }
 
 /// Reads the content of the file with this name.
@@ -157,7 +167,7 @@ fn in_words(imported: &Imported) -> String {
         for (place, finding) in verdict.findings.iter().enumerate() {
             lines.push(finding.text.clone());
             let evidence = verdict.evidence_of(finding).filter(|_| place < EVIDENCE_PRINTED);
-            let text = evidence.map(|evidence| evidence.to_text()).unwrap_or_default();
+            let text = evidence.map(|it| it.to_text(recording.time_scale())).unwrap_or_default();
             lines.extend(text.lines().map(|line| format!("  {line}")));
         }
         let validity = verdict.validity.to_json().to_string();

@@ -1,9 +1,7 @@
 //! `faultline linearize`.
 
 use crate::file_kind::{self, Kind};
-use crate::history_file::{
-    Doubt, FailedCas, HistoryFile, HistoryFormat, Interpretation, PairEvidence,
-};
+use crate::history_file::{Doubt, FailedCas, HistoryFile, HistoryFormat, Interpretation};
 use crate::option_values::{number, text};
 use crate::out::{CliError, ExitStatus, Out, print_to_stderr, progress, unexpected};
 use faultline_lab::check::{CheckResult, History, Model, Verdict, check_with_progress};
@@ -48,7 +46,7 @@ A file without operations is bad input, except for EDN in which only the nemesis
                       files). A cas that fails with an error never tells anything about the value
   --pairs keys|values whether a list of two is [key value], as in jepsen.independent, or one value;
                       if not given, keys where a read is called with [key null] or a cas with
-                      [key [expected new]]
+                      [key [expected new]] or [key expected new]
   --initial VALUE     what each key holds at first, in JSON
   --steps N           give up after N steps; 500000000 if not given
   --json              print the verdict as one JSON object
@@ -143,7 +141,13 @@ impl<'a> CheckedFile<'a> {
             pairs_have_keys: choices.pairs_have_keys.unwrap_or(usual.pairs_have_keys),
             initial: choices.initial.clone(),
         };
-        let history = file.history(&meaning).map_err(|error| error.to_string())?;
+        let history = file.history(&meaning).map_err(|error| {
+            let whole = Interpretation { pairs_have_keys: false, ..meaning.clone() };
+            match file.history(&whole) {
+                Ok(_) => format!("{error}; or let --pairs values read every value whole"),
+                Err(_) => error.to_string(),
+            }
+        })?;
         let operations = history.operations();
         // Jepsen splits a test into a history for each key, and an unused key gets one like this.
         if file.has_only_nemesis() && file.format() == HistoryFormat::Edn {
@@ -164,11 +168,9 @@ impl<'a> CheckedFile<'a> {
         let chosen =
             Vec::from_iter(pairs.into_iter().chain(choices.initial.as_ref().map(|_| "--initial")));
         let doubts = self.file.doubts(&self.meaning, &self.result.verdict, steps, &chosen);
-        match doubts.iter().find(|doubt| doubt.option == Some("--pairs")) {
-            Some(doubt) if self.file.pair_evidence() == PairEvidence::Ambiguous => {
-                Err(doubt.text.clone())
-            }
-            _ => Ok(doubts),
+        match self.file.ambiguity(&doubts) {
+            Some(doubt) => Err(doubt.text.clone()),
+            None => Ok(doubts),
         }
     }
 

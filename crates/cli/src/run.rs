@@ -292,7 +292,8 @@ fn report(
 /// What the first finding about a program shows, and the remarks of the checker.
 fn print_details(report: &code::Report) {
     if let Some(evidence) = report.findings.first().and_then(|it| it.evidence.as_ref()) {
-        evidence.to_text().lines().for_each(|line| print_to_stderr(&format!("  {line}")));
+        let text = evidence.to_text(faultline_lab::TimeScale::Seconds);
+        text.lines().for_each(|line| print_to_stderr(&format!("  {line}")));
     }
     report.remarks.iter().for_each(|remark| print_to_stderr(&format!("Note: {remark}")));
 }

@@ -172,6 +172,25 @@ fn pairs_are_read_as_keys_and_values() {
 }
 
 #[test]
+fn a_cas_may_have_its_key_beside_both_values() {
+    for (swap, read, code) in
+        [("[7 1 2]", "[7 2]", 0), ("[7 1 2]", "[7 1]", 1), ("[8 1 2]", "[7 1]", 1)]
+    {
+        for call in ["[7 nil]", "nil"] {
+            let edn = in_turn(&[
+                ("write", "[7 1]", "ok", "[7 1]"),
+                ("cas", swap, "ok", swap),
+                ("read", call, "ok", read),
+            ]);
+            for text in [as_json(&edn), edn] {
+                assert_eq!(linearize(&[], &text).code, code, "{text}");
+                assert_eq!(faultline_with(&["import", "-"], text.as_bytes()).code, code, "{text}");
+            }
+        }
+    }
+}
+
+#[test]
 fn a_register_may_hold_a_value_at_first() {
     let text = in_turn(&[("read", "nil", "ok", "0")]);
     let said = linearize(&[], &text);

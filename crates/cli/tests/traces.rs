@@ -244,3 +244,121 @@ fn a_log_with_arrows_and_colons_is_not_taken_for_a_diagram() {
         assert!(said.stderr.contains("this is a log"), "{log}: {}", said.stderr);
     }
 }
+
+const STALE_READ: &str = "0 :invoke :write 1\n0 :ok :write 1\n1 :invoke :read nil\n1 :ok :read 2\n";
+
+#[test]
+fn the_exit_code_of_import_is_its_verdict() {
+    let lost = "0 :invoke :broadcast 5\n0 :ok :broadcast 5\n1 :invoke :read nil\n1 :ok :read []\n";
+    let unrelated = "0 :invoke :txn [[:append 1 1]]\n1 :invoke :txn [[:r 2 nil]]\n\
+                     0 :ok :txn [[:append 1 1]]\n1 :ok :txn [[:r 2 nil]]\n";
+    let ambiguous = "0 :invoke :write [0 1]\n0 :ok :write [0 1]\n0 :invoke :write [1 2]\n\
+                     0 :ok :write [1 2]\n0 :invoke :read [0 1]\n0 :ok :read [0 1]\n";
+    let recording = faultline_with(&["import", "-", "-o", "-"], STALE_READ.as_bytes()).stdout;
+    for (file, code) in [
+        (STALE_READ, 1),
+        (lost, 1),
+        (&recording, 1),
+        (unrelated, 3),
+        (ambiguous, 3),
+        (&STALE_READ.replace(":read 2", ":read 1"), 0),
+        ("0 :invoke :acquire nil\n0 :ok :acquire nil\n", 0),
+    ] {
+        for options in [&[][..], &["--json"], &["-o", "-"]] {
+            let said = faultline_with(&[&["import", "-"], options].concat(), file.as_bytes());
+            assert_eq!(said.code, code, "{options:?} {file}{}{}", said.stdout, said.stderr);
+        }
+    }
+}
+
+#[test]
+fn a_command_that_shows_a_script_fails_with_its_expectation() {
+    for (role, code) in [("leader", 0), ("follower", 1)] {
+        let script = format!("raft S1-S3\nS1 times out\n> It leads.\nexpect S1 is {role}\n");
+        for command in ["story -", "story - --handout -", "draw - --steps -o -", "script -"] {
+            let said = faultline_with(&Vec::from_iter(command.split(' ')), script.as_bytes());
+            assert!(said.code == code && !said.stdout.is_empty(), "{command}: {}", said.stderr);
+        }
+    }
+}
+
+/// The texts in the picture of a trace.
+fn drawn(trace: &str, view: &str) -> Vec<String> {
+    let said = faultline_with(&["draw", "-", "--view", view, "-o", "-"], trace.as_bytes());
+    assert_eq!(said.code, 0, "{}", said.stderr);
+    let text = |element: &str| element.rsplit_once('>').map(|(_, text)| text.to_owned());
+    said.stdout.split("</text>").filter_map(text).collect()
+}
+
+#[test]
+fn every_view_has_the_words_of_each_line_and_operation() {
+    let plain = "10:00:00.100 S0 stands\n10:00:00.120 S1 gives its vote\n10:00:00.140 S0 leads\n";
+    let prefixed = "db1  | [2027-01-05T10:00:00.100Z INFO  store::consensus] elected\n\
+                    db2  | [2027-01-05T10:00:00.200Z INFO  store::consensus] follows\n\
+                    db2  | panic: out of range\n";
+    let clocked = "a {\"a\":1}\nstarts\na {\"a\":2}\nasks\nb {\"a\":2,\"b\":1}\nhears\n";
+    // The graph has only the last line of each node.
+    for (trace, earlier, latest) in [
+        (plain, "stands", ["gives its vote", "leads"]),
+        (prefixed, "follows", ["elected", "panic: out of range"]),
+        (clocked, "starts", ["asks", "hears"]),
+        (STALE_READ, "asks for x = 1", ["x = 1", "→ 2"]),
+    ] {
+        for view in ["graph", "spacetime", "sequence", "log"] {
+            let texts = drawn(trace, view);
+            for words in latest.into_iter().chain((view != "graph").then_some(earlier)) {
+                assert!(texts.iter().any(|it| it.ends_with(words)), "{view}, {words}: {texts:?}");
+            }
+        }
+    }
+    assert!(drawn(prefixed, "graph").contains(&"elected".to_owned()));
+}
+
+#[test]
+fn lines_that_crowd_each_other_are_all_written() {
+    let line = |number| format!("10:00:00.001 S{} stores entry {number}\n", number % 2);
+    let log = (0..30).map(line).collect::<String>() + "10:00:09.000 S0 stops\n";
+    for view in ["spacetime", "sequence"] {
+        let texts = drawn(&log, view);
+        for words in (0..30).map(|number| format!("stores entry {number}")) {
+            assert!(texts.iter().any(|text| text.ends_with(&words)), "{view}, {words}: {texts:?}");
+        }
+    }
+}
+
+#[test]
+fn no_seconds_are_shown_that_a_trace_lacks() {
+    let whole_seconds = "10:00:00 S0 leads\n10:00:00 S1 follows\n10:00:50 S1 times out\n";
+    let clocked = fs::read_to_string(LOG).expect("it is there");
+    let has_seconds = |text: &str| {
+        let words = Vec::from_iter(text.split([' ', ':', ',']));
+        words.windows(2).any(|it| it[0].parse::<f64>().is_ok() && ["s", "s."].contains(&it[1]))
+    };
+    for trace in [whole_seconds, &clocked, STALE_READ] {
+        for view in ["graph", "spacetime", "log"] {
+            let texts = drawn(trace, view);
+            assert!(!texts.iter().any(|text| has_seconds(text)), "{view}: {texts:?}");
+            assert!(texts.iter().any(|text| text.contains("in the order of events")), "{texts:?}");
+        }
+    }
+    let printed = faultline_with(&["import", "-"], STALE_READ.as_bytes()).stdout;
+    assert!(printed.contains("step 3 to step 4") && !has_seconds(&printed), "{printed}");
+    let timed = drawn("10:00:00 S0 leads\n10:00:50 S1 times out\n", "spacetime");
+    assert!(timed.contains(&"50 s".to_owned()), "{timed:?}");
+}
+
+#[test]
+fn an_error_advises_only_an_option_that_its_command_has_and_that_helps() {
+    let mixed =
+        "0 :invoke :read [:a nil]\n0 :ok :read [:a nil]\n1 :invoke :write 3\n1 :ok :write 3\n";
+    let linearize = ["linearize", "--model", "register", "-"];
+    for command in [&["import", "-"][..], &["draw", "-", "-o", "-"], &["open", "-", "-o", "-"]] {
+        let said = faultline_with(command, mixed.as_bytes());
+        assert!(said.code == 2 && !said.stderr.contains("--pairs"), "{}", said.stderr);
+    }
+    assert!(faultline_with(&linearize, mixed.as_bytes()).stderr.contains("--pairs values"));
+    let advised = [&linearize[..], &["--pairs", "values"]].concat();
+    assert_ne!(faultline_with(&advised, mixed.as_bytes()).code, 2);
+    let said = faultline_with(&linearize, mixed.replace(":write", ":cas").as_bytes());
+    assert!(said.code == 2 && !said.stderr.contains("--pairs"), "{}", said.stderr);
+}

@@ -176,10 +176,10 @@ impl Config {
             rest: Span::millis(knob("rest_ms")),
             timeout: Span::millis(knob("timeout_ms")),
             demands: Demands {
-                availability_ppm: 0,
                 messages_per_operation_max: demand("messages_per_operation_max"),
                 stable_latency_ms_max: demand("stable_latency_max_ms"),
                 steps_max: CHECK_STEPS_MAX,
+                ..Demands::default()
             },
             availability_percent: match workload {
                 WorkloadKind::Echo => 100,

@@ -86,6 +86,7 @@ pub use export::catalogue_listing::{
 pub use export::json_export::{ExportedEvent, Exporter, NodeState};
 pub use export::log_export::{ARROWS_MAX, EXPORTED_EVENTS_MAX};
 pub use faultline_check as check;
+pub use faultline_foreign::TimeScale;
 pub use faultline_kernel::{
     CellState, Damage, DamageRefusal, DamageValue, ExchangeRole, MessageKind, MessageShape, NodeId,
     RoleKind, RoleShape, Span, StoredIn, StripCell, Time, VoteCount,

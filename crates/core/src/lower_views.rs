@@ -3,7 +3,6 @@
 
 pub use faultline_picture::lower_views::*;
 
-use crate::Scenario;
 use crate::base::export_text::shortened;
 use crate::base::scene::{Condition, Scene, SceneNode};
 use crate::catalogue::words;
@@ -13,9 +12,11 @@ use crate::run::scenario_run::ScenarioRun;
 use crate::run::space_time;
 use crate::session::Session;
 use crate::swarm::SwarmSession;
+use crate::{Scenario, TimeScale};
+use faultline_foreign::STEP_US;
 use faultline_kernel::{CellState, NodeId, ProtocolInfo, RoleShape, Span, StripCell, Time};
 use faultline_picture::internal::side_after;
-use faultline_sim::{Input, MarkLevel};
+use faultline_sim::{Input, MarkLevel, Record};
 use std::ops::RangeInclusive;
 
 /// The chart of a swarm is at least this many slices wide, so that its curves are seen to grow.
@@ -50,10 +51,11 @@ pub(crate) fn diagram_of_scene(
         rows,
         until,
         length,
-        time_label: |time| {
-            let number = words::with_decimal_mark(seconds_text(time));
-            words::say("word-seconds", &[("number", number.into())])
+        time_label: match play.time_scale {
+            TimeScale::Seconds => |time| time_label(time, TimeScale::Seconds),
+            TimeScale::Steps => |time| time_label(time, TimeScale::Steps),
         },
+        tick_min: Span(if play.time_scale == TimeScale::Steps { STEP_US } else { 1 }),
         selected: None,
         causes: Vec::new(),
     }
@@ -81,6 +83,7 @@ pub(crate) fn annotations_of_scene(
         colours: crowns.into_iter().zip(colours).collect(),
         sides: run.partitions.iter().map(|(start, _)| sides_at(play, rows, *start)).collect(),
         cuts: cuts(play, rows, Time(until.0.saturating_sub(length.0))..=*until),
+        entries: entries(play, scene, Time(until.0.saturating_sub(length.0))),
     };
     let news = run.arrows.iter().filter(|arrow| !arrow.kind.routine);
     let sends: Vec<u32> = news.map(|arrow| arrow.event).collect();
@@ -93,6 +96,18 @@ pub(crate) fn annotations_of_scene(
         }
     }
     annotations
+}
+
+/// The lines of a recording from a time on. Only the latest have words.
+fn entries(play: &ScenarioRun, scene: &Scene, from: Time) -> Vec<LaneEntry> {
+    let first = from.0.checked_sub(1).map_or(0, |before| play.run.log().count_until(Time(before)));
+    let entry = |(later, (event, record)): (usize, (u32, &Record))| LaneEntry {
+        event,
+        node: NodeId(record.node),
+        time: record.time,
+        words: (later < LABELLED_MAX).then(|| play.brief(event)).flatten().unwrap_or_default(),
+    };
+    play.recorded_lines(first..scene.moment.events).rev().enumerate().map(entry).collect()
 }
 
 /// The side of each row in the partition that holds at a time.
@@ -215,6 +230,17 @@ pub(crate) fn role_colour(index: usize, shape: Option<RoleShape>) -> Colour {
         (Some(RoleShape::Square), _) => Colour::Quiet,
         (Some(RoleShape::Hexagon), _) => Colour::Node,
         (Some(RoleShape::Filled), _) => Colour::Good,
+    }
+}
+
+/// A time on an axis, or before a sentence.
+pub(crate) fn time_label(time: Time, scale: TimeScale) -> String {
+    match scale {
+        TimeScale::Steps => words::moment(time, scale),
+        TimeScale::Seconds => {
+            let number = words::with_decimal_mark(seconds_text(time));
+            words::say("word-seconds", &[("number", number.into())])
+        }
     }
 }
 

@@ -17,6 +17,7 @@ pub use reply_flaws::{remarks_on_replies, without_omissions};
 use crate::evidence::Evidence;
 use crate::operation::Operation;
 use crate::plan::Plan;
+use crate::time_scale::TimeScale;
 use crate::verdict::{Fault, Finding, Verdict};
 use crate::workload::Workload;
 use crate::workload_kind::WorkloadKind;
@@ -35,6 +36,8 @@ pub struct Demands {
     pub stable_latency_ms_max: Option<u64>,
     /// For `lin-kv`: after how many steps the check gives up.
     pub steps_max: u64,
+    /// How the findings write the times of the history.
+    pub time_scale: TimeScale,
 }
 
 impl Default for Demands {
@@ -44,6 +47,7 @@ impl Default for Demands {
             messages_per_operation_max: None,
             stable_latency_ms_max: None,
             steps_max: 2_000_000,
+            time_scale: TimeScale::Seconds,
         }
     }
 }
@@ -75,7 +79,8 @@ pub fn check_plan(
         Cow::Borrowed(_) => given,
         Cow::Owned(changed) => summaries(plan.workload, changed),
     };
-    let mut check = Check { history, summaries, verdict: Verdict::default() };
+    let time_scale = demands.time_scale;
+    let mut check = Check { history, summaries, time_scale, verdict: Verdict::default() };
     replies::check_forms(&mut check, plan.workload);
     let mut figures = match plan.workload {
         WorkloadKind::Echo => replies::check_echoes(&mut check),
@@ -104,6 +109,7 @@ struct Check<'a> {
     history: &'a [Operation],
     /// One for each operation.
     summaries: &'a [Summary<'a>],
+    time_scale: TimeScale,
     verdict: Verdict,
 }
 
@@ -166,11 +172,6 @@ impl<'a> Check<'a> {
     fn report_no_final_read(&mut self) {
         self.report(Fault::Undecided, "No node has answered its final read.".to_owned());
     }
-}
-
-/// A time in a sentence.
-pub(crate) fn seconds(time_us: u64) -> String {
-    format!("{}.{:03} s", time_us / 1_000_000, time_us / 1_000 % 1_000)
 }
 
 /// A whole number that is not negative, also if it is written as `3.0`.

@@ -245,6 +245,6 @@ mod tests {
         let transaction = "c1 at n0, 0.001 s to 0.002 s: read 1 → [2], append 3 to 1";
         let expected =
             format!("T1  {transaction}\nT2  {transaction}\nT1 → T2 (wr): T2 read what T1 wrote.");
-        assert_eq!(cycle().to_text(), expected);
+        assert_eq!(cycle().to_text(crate::TimeScale::Seconds), expected);
     }
 }

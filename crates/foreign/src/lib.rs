@@ -9,6 +9,7 @@
 pub mod host;
 mod message;
 mod operation;
+mod time_scale;
 mod topology;
 mod workload;
 mod workload_kind;
@@ -26,6 +27,7 @@ pub use message::{LINE_BYTES_MAX, Message, error_body, error_code, excerpt};
 pub use operation::{Operation, Outcome};
 pub use plan::{ClientState, FollowUp, Plan, PlannedRequests};
 pub use service::{Service, ServiceKind};
+pub use time_scale::{STEP_US, TimeScale};
 pub use topology::Topology;
 pub use verdict::{FINDINGS_MAX, Fault, Finding, Validity, Verdict};
 pub use workload::{Requests, Workload};

@@ -2,6 +2,7 @@
 //!
 //! Its file is JSON and begins with the key `recording`, the version of the format.
 
+use crate::time_scale::TimeScale;
 use crate::verdict::Verdict;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -186,6 +187,12 @@ impl Recording {
     #[must_use]
     pub fn to_json(&self) -> String {
         serde_json::to_string(self).expect("every part of a recording has a form in JSON")
+    }
+
+    /// What its times mean.
+    #[must_use]
+    pub fn time_scale(&self) -> TimeScale {
+        TimeScale::of(self.is_timed)
     }
 
     /// How many messages it has.

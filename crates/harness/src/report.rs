@@ -2,7 +2,7 @@
 
 use crate::clock::seconds;
 use crate::edn::{in_order, to_edn};
-use faultline_foreign::{Validity, Verdict};
+use faultline_foreign::{TimeScale, Validity, Verdict};
 use serde_json::{Value, json};
 use std::path::PathBuf;
 
@@ -52,7 +52,7 @@ impl Report {
         for finding in findings.iter().take(FINDINGS_PRINTED) {
             lines.push(format!("At {}: {}", seconds(finding.at_us), indented(&finding.text)));
             if let Some(evidence) = self.verdict.evidence_of(finding) {
-                lines.push(format!("  {}\n", indented(&evidence.to_text())));
+                lines.push(format!("  {}\n", indented(&evidence.to_text(TimeScale::Seconds))));
             }
         }
         if findings.len() > FINDINGS_PRINTED {

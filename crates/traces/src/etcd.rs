@@ -49,7 +49,7 @@ pub(crate) fn import(text: &str, title: &str) -> Result<Imported, String> {
     let mut recording = Recording::new(title, "etcd");
     let entries = read(&mended_json(text), &mut recording.remarks)?;
     let mut nodes = Nodes::sorted(entries.iter().map(|entry| (&*entry.node, Class::Server)))?;
-    let stamps: Vec<&str> = entries.iter().map(|entry| &*entry.time).collect();
+    let stamps: Vec<_> = entries.iter().map(|entry| (&*entry.time, &*entry.node)).collect();
     let (mut states, mut messages) = (BTreeMap::new(), BTreeMap::<_, Copies>::new());
     for (index, at_us) in times::schedule(&stamps, &mut recording) {
         let Entry { node, name, role_and_term, progress, message, .. } = &entries[index];

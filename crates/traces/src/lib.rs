@@ -149,7 +149,7 @@ pub fn import_with(
         }
         None if text.trim().is_empty() => {
             let empty = "the file is empty. If it is the history of a test in which no client \
-                         asked anything, open the folder of that test instead";
+                         asked anything, open the recording.json of that test instead";
             return Err(empty.to_owned());
         }
         None => {

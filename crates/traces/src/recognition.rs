@@ -83,7 +83,7 @@ pub(crate) fn format_of(head: &str, text: &str) -> Option<Format> {
     } else if plain_log::is_log(head) {
         Some(Format::PlainLog)
     } else {
-        shiviz::has_clock(head).then_some(Format::Log)
+        shiviz::clocks::has_clock(head).then_some(Format::Log)
     }
 }
 

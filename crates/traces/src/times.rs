@@ -1,20 +1,24 @@
 //! Reads the timestamps of a log, and puts its entries on the time axis of a recording.
 
 use crate::spans::values::{date_us, length_us};
+use faultline_foreign::STEP_US;
 use faultline_foreign::recording::{Recording, TIME_US_MAX};
+use std::collections::BTreeMap;
 
 const SECOND_US: u64 = 1_000_000;
 const DAY_US: u64 = 86_400 * SECOND_US;
-/// The time from one entry to the next, where only their order is known.
-const STEP_US: u64 = 10_000;
 /// The least time between two entries. A message can arrive in between.
 const GAP_US: u64 = 2;
 
+/// The time of an entry as it is written, which may be empty, and its node.
+pub(crate) type Stamp<'t> = (&'t str, &'t str);
+
 /// The index and the time of each entry, in the order of time. What had to be assumed is noted in
 /// the recording.
-pub(crate) fn schedule(stamps: &[&str], recording: &mut Recording) -> Vec<(usize, u64)> {
-    let Some(times) = read_all(stamps, &mut recording.remarks) else {
-        let reason = match stamps.iter().all(|stamp| stamp.is_empty()) {
+pub(crate) fn schedule(stamps: &[Stamp<'_>], recording: &mut Recording) -> Vec<(usize, u64)> {
+    let written: Vec<&str> = stamps.iter().map(|it| it.0).filter(|it| !it.is_empty()).collect();
+    let Some(mut known) = read_all(&written, &mut recording.remarks) else {
+        let reason = match written.is_empty() {
             true => "The log has no times",
             false => "Not every entry has a time that can be read",
         };
@@ -23,6 +27,13 @@ pub(crate) fn schedule(stamps: &[&str], recording: &mut Recording) -> Vec<(usize
         recording.is_timed = false;
         return evenly_spaced(0..stamps.len());
     };
+    let times = with_missing_times(stamps, &known);
+    if written.len() < stamps.len() {
+        let count = stamps.len() - written.len();
+        let remark =
+            format!("Lines without a time, each drawn right after the one before: {count}.");
+        recording.remarks.push(remark);
+    }
     let mut order: Vec<usize> = (0..times.len()).collect();
     order.sort_by_key(|index| times[*index]);
     let (first_us, mut last_us) = (order.first().map_or(0, |index| times[*index]), 0);
@@ -31,7 +42,8 @@ pub(crate) fn schedule(stamps: &[&str], recording: &mut Recording) -> Vec<(usize
         (*index, last_us)
     };
     let measured = order.iter().map(with_time).collect();
-    let has_ties = order.windows(2).any(|pair| times[pair[0]] == times[pair[1]]);
+    known.sort_unstable();
+    let has_ties = known.windows(2).any(|pair| pair[0] == pair[1]);
     let reason = if last_us >= TIME_US_MAX {
         "cover more than a day"
     } else if has_ties && times.iter().all(|time| time.is_multiple_of(SECOND_US)) {
@@ -42,6 +54,29 @@ pub(crate) fn schedule(stamps: &[&str], recording: &mut Recording) -> Vec<(usize
     recording.remarks.push(format!("The times {reason}, so only their order is used."));
     recording.is_timed = false;
     evenly_spaced(order.into_iter())
+}
+
+/// An entry without a time follows the one before it in the file, but keeps its place among the
+/// entries of its node. `known` has the times of the others, and is not empty.
+fn with_missing_times(stamps: &[Stamp<'_>], known: &[u64]) -> Vec<u64> {
+    let (mut times, mut unused) = (Vec::with_capacity(stamps.len()), known.iter().copied());
+    let mut latest = BTreeMap::new();
+    for (written, node) in stamps {
+        let own = if written.is_empty() { None } else { unused.next() };
+        let before = times.last().max(latest.get(node)).copied();
+        let time = own.or(before).unwrap_or(known[0]);
+        latest.insert(node, time);
+        times.push(time);
+    }
+    // The files of several nodes may have been joined, so that the entry before is a later one.
+    let mut next = BTreeMap::new();
+    for ((written, node), time) in stamps.iter().zip(&mut times).rev() {
+        if written.is_empty() {
+            *time = next.get(node).map_or(*time, |next| (*time).min(*next));
+        }
+        next.insert(node, *time);
+    }
+    times
 }
 
 fn evenly_spaced(order: impl Iterator<Item = usize>) -> Vec<(usize, u64)> {

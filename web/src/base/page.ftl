@@ -26,7 +26,6 @@ page-first-tour = Learn { $protocol } in ten minutes
 page-tours = Tours
 page-tour-finished = (finished)
 page-close = Close
-page-clock = { $seconds } s
 page-strange-value =
     The address contains “{ $part }”, which Faultline does not understand and has ignored.
 page-broken-link = This link cannot be opened ({ $reason }). Here is the first scenario instead.

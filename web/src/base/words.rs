@@ -1,10 +1,13 @@
 //! All texts of the page: its own, which the build script compiles from the `.ftl` files beside
 //! the code, and those of the lab.
 
-pub(crate) use faultline_lab::words::{TextArgument, id, span, translated, with_decimal_mark};
+pub(crate) use faultline_lab::words::{
+    TextArgument, id, moment, span, translated, with_decimal_mark,
+};
 
-use crate::base::lab::Time;
-use faultline_lab::words::{MessageTable, say as lab_text, say_from, seconds, table};
+use crate::base::lab::{Session, Time};
+use faultline_lab::words::{MessageTable, say as lab_text, say_from, table};
+use faultline_lab::{TimeScale, recording};
 use std::cell::RefCell;
 use std::sync::LazyLock;
 use yew::prelude::*;
@@ -68,7 +71,12 @@ pub(crate) fn without_full_stop(sentence: &str) -> &str {
 
 /// A moment as the clock shows it, such as `1.382 s`.
 pub(crate) fn clock(time: Time) -> String {
-    say("page-clock", &[("seconds", seconds(time).into())])
+    moment(time, TimeScale::Seconds)
+}
+
+/// The same for a moment of any session. A recording without times counts steps.
+pub(crate) fn clock_of(session: &Session, time: Time) -> String {
+    moment(time, recording::time_scale(session))
 }
 
 /// A number as it is read: `12 ms`, or `12` if it counts something.

@@ -3,16 +3,16 @@
 use super::left_runs::{self, LeftRun};
 use crate::actions::scenario_request::WRITE_LINK;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Time, protocol_title};
+use crate::base::lab::protocol_title;
 use crate::base::words;
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::shared_widgets::drop_down;
 use yew::prelude::*;
 
 /// What the bar calls a run.
-pub(super) fn name(protocol: &str, title: &str, time: Time) -> String {
+pub(super) fn name(protocol: &str, title: &str, clock: &str) -> String {
     let mut name = protocol_title(protocol);
-    for part in [words::translated(title), &words::clock(time)] {
+    for part in [words::translated(title), clock] {
         if !part.is_empty() && part != name {
             name.extend([" · ", part]);
         }

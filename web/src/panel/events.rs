@@ -84,11 +84,12 @@ pub(crate) fn Events(props: &Props) -> Html {
 fn event(props: &Props, row: EventRow) -> Html {
     let onclick = |action: UserAction| props.send.reform(move |_: MouseEvent| action.clone());
     let class = event_row_classes(&row);
+    let clock = props.lab.read(|session| words::clock_of(session, row.time));
     html! {
         <li {class} key={row.event}>
             <button type="button" class="event-text"
                 onclick={onclick(UserAction::Do(Command::Seek(row.moment)))}>
-                <time>{ words::clock(row.time) }</time><span>{ row.text }</span>
+                <time>{ clock }</time><span>{ row.text }</span>
             </button>
             <button type="button" class="explain-button" hidden={row.cause.is_none()}
                 onclick={onclick(UserAction::Explain(Some(row.event)))}>

@@ -32,6 +32,7 @@ pub(crate) fn RecordingPanel(props: &Props) -> Html {
         };
         html! { <p {class}>{ words::plain(id) }</p> }
     });
+    let time_scale = props.lab.read(recording::time_scale);
     let findings = summary.findings.iter().zip(&summary.evidence).enumerate();
     let findings = findings.map(|(place, ((time, text), evidence))| {
         let go_there = UserAction::Do(Command::RunTo(*time));
@@ -40,7 +41,7 @@ pub(crate) fn RecordingPanel(props: &Props) -> Html {
             let ends: Vec<Time> = evidence.calls().iter().map(|it| Time(it.ended_us)).collect();
             let visit =
                 props.send.reform(move |call: usize| UserAction::Do(Command::RunTo(ends[call])));
-            html! { <EvidenceFigure {evidence} is_open={place == 0} {visit} /> }
+            html! { <EvidenceFigure {evidence} {time_scale} is_open={place == 0} {visit} /> }
         });
         html! {
             <li>

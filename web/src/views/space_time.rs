@@ -13,18 +13,22 @@ use crate::diagram::painter::lower_views::{paint, paint_selected};
 use crate::diagram::pointer_place::pointer_place;
 use crate::state::lab_handle::LabHandle;
 use crate::widgets::shared_widgets::close_button;
-use faultline_lab::Span;
 use faultline_lab::lower_views::{self, Drawing, Id, Role, SpaceTimeDiagram, ViewMark};
+use faultline_lab::{Span, recording};
 use gloo::render::request_animation_frame;
 use std::cell::Cell;
 use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// How much time the diagram shows, in microseconds: the choice, and where it begins.
-const WINDOWS: [u64; 9] =
-    [20_000, 50_000, 100_000, 200_000, 500_000, 1_000_000, 2_000_000, 5_000_000, 20_000_000];
-const FIRST_WINDOW: usize = 3;
+/// The shortest time that the diagram shows, in microseconds. Zooming out goes on as 2, 5, 10 do.
+const WINDOW_MIN: u64 = 20_000;
+/// How often a run is zoomed out at first (200 ms), and at most (20 s).
+const FIRST_ZOOM: u32 = 3;
+const ZOOM_MAX: u32 = 9;
+/// A recording may last a day, and opens with this many of its events in sight.
+const RECORDING_ZOOM_MAX: u32 = 20;
+const FIRST_EVENTS: usize = 12;
 /// How far the pointer moves in a click, in pixels. Farther is a drag.
 const CLICK_MAX: i32 = 4;
 /// How near the pointer has to be to an event, in pixels.
@@ -58,11 +62,17 @@ struct Surface {
 pub(super) fn SpaceTimeView(props: &LowerViewProps) -> Html {
     let element = use_node_ref();
     let size = use_size(&element);
-    let zoom = use_state(|| {
+    let chosen = use_state(|| None::<u32>);
+    let of_run = use_state(|| {
         // A run that is shorter than the first window fills the diagram.
         let now = props.lab.read(|session| session.moment().time);
-        WINDOWS[..FIRST_WINDOW].iter().position(|window| *window >= now.0).unwrap_or(FIRST_WINDOW)
+        zoom_for(now.since(Time::ZERO), FIRST_ZOOM)
     });
+    let (first, zoom_max) = match props.lab.read(|it| recording::opening_span(it, FIRST_EVENTS)) {
+        Some(span) => (zoom_for(span, RECORDING_ZOOM_MAX), RECORDING_ZOOM_MAX),
+        None => (*of_run, ZOOM_MAX),
+    };
+    let zoom = chosen.unwrap_or(first).min(zoom_max);
     let pointed = use_state_eq(|| None::<PointedEvent>);
     let dragged_from = use_memo((), |()| Cell::new(None));
     let clicked = use_memo((), |()| Cell::new(None));
@@ -72,7 +82,7 @@ pub(super) fn SpaceTimeView(props: &LowerViewProps) -> Html {
         let frame = playing.then(|| request_animation_frame(move |_| redraw.force_update()));
         move || drop(frame)
     });
-    let window = Span(WINDOWS[*zoom]);
+    let window = window_at(zoom);
     let mut diagram = props.lab.read(|session| lower_views::space_time_diagram(session, window));
     if let Some(Selection::Node(node)) = props.selection {
         diagram.selected = Some(node);
@@ -93,9 +103,9 @@ pub(super) fn SpaceTimeView(props: &LowerViewProps) -> Html {
         Callback::from(move |event| handle(&surface, &event))
     };
     let (selected, target) = (surface.view_selected(), surface.clone());
-    let zoom_button = |by: isize, sign: &str, word: &str| {
-        let (zoom, name) = (zoom.clone(), words::plain(word));
-        let onclick = move |_| zoom.set(zoom.saturating_add_signed(by).min(WINDOWS.len() - 1));
+    let zoom_button = |by: i32, sign: &str, word: &str| {
+        let (chosen, name) = (chosen.clone(), words::plain(word));
+        let onclick = move |_| chosen.set(Some(zoom.saturating_add_signed(by).min(zoom_max)));
         html! {
             <button type="button" title={name.clone()} aria-label={name} {onclick}>{ sign }</button>
         }
@@ -118,6 +128,16 @@ pub(super) fn SpaceTimeView(props: &LowerViewProps) -> Html {
             </div>
         </section>
     }
+}
+
+/// How much time the diagram shows when it is zoomed out so often.
+fn window_at(zoom: u32) -> Span {
+    Span(WINDOW_MIN / 2 * [2, 5, 10][zoom as usize % 3] * 10_u64.pow(zoom / 3))
+}
+
+/// The first zoom that shows this much time.
+fn zoom_for(span: Span, zoom_max: u32) -> u32 {
+    (0..zoom_max).find(|zoom| window_at(*zoom) >= span).unwrap_or(zoom_max)
 }
 
 impl Surface {
@@ -189,7 +209,8 @@ impl PointedEvent {
         let rows = lab.read(|session| session.why(event));
         let causes = rows.iter().map(|row| row.event).collect();
         let text = rows.into_iter().next();
-        let text = text.map(|row| [words::clock(row.time), row.text].join("  "));
+        let text =
+            text.map(|row| [lab.read(|it| words::clock_of(it, row.time)), row.text].join("  "));
         Self { text: text.unwrap_or_default(), causes }
     }
 }

@@ -42,6 +42,7 @@ pub(super) fn CauseChain(props: &Props) -> Html {
 /// An event, and whether it caused the one above it; `None` for the first.
 fn view_row(props: &Props, caused: Option<bool>, row: EventRow) -> Html {
     let class = event_row_classes(&row);
+    let clock = props.lab.read(|session| words::clock_of(session, row.time));
     let (moment, event, send) = (row.moment, props.event, props.send.clone());
     let onclick = move |_: MouseEvent| {
         send.emit(UserAction::Do(Command::Seek(moment)));
@@ -56,7 +57,7 @@ fn view_row(props: &Props, caused: Option<bool>, row: EventRow) -> Html {
     html! {
         <li {class} key={row.event}>
             <button type="button" {onclick}>
-                <time>{ words::clock(row.time) }</time>
+                <time>{ clock }</time>
                 <span><i>{ because }</i>{ row.text }</span>
                 <small hidden={row.source.is_empty()}>{ row.source }</small>
             </button>

@@ -8,6 +8,7 @@ use crate::state::lab_handle::{LabHandle, ViewVersion};
 use crate::widgets::playback_controls::PlaybackRefs;
 use crate::widgets::timeline;
 use core::sync::atomic::{AtomicBool, Ordering};
+use faultline_lab::{TimeScale, recording};
 use web_sys::Element;
 
 /// While playing, the panels and the clock are redrawn at most this often, in milliseconds. Nobody
@@ -125,10 +126,13 @@ impl FrameLoop {
     }
 
     fn update_clock(&mut self, lab: &LabHandle, playback_refs: &PlaybackRefs) {
-        let (time, speed) = lab.read(|session| {
-            (session.moment().time, if session.playing() { session.virtual_speed() } else { 0.0 })
+        let (clock, speed) = lab.read(|session| {
+            let has_speed =
+                session.playing() && recording::time_scale(session) == TimeScale::Seconds;
+            let speed = if has_speed { session.virtual_speed() } else { 0.0 };
+            (words::clock_of(session, session.moment().time), speed)
         });
-        set_text_if_changed(&playback_refs.clock, &mut self.clock_text, words::clock(time));
+        set_text_if_changed(&playback_refs.clock, &mut self.clock_text, clock);
         set_text_if_changed(&playback_refs.speed, &mut self.speed_text, words::speed(speed));
     }
 }

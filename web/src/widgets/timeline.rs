@@ -137,12 +137,13 @@ pub(crate) fn Timeline(props: &Props) -> Html {
         draw_ring(classes!("timeline-mark", milestone_class(*kind)), *time, horizon)
     });
     let onkeydown = on_key(props, horizon);
+    let clock = props.lab.read(|session| words::clock_of(session, now));
     let ms = |time: Time| (time.0 / 1_000).to_string();
     html! {
         <div class="timeline" role="slider" tabindex="0"
             aria-label={words::plain("page-timeline")} aria-valuemin="0"
             aria-valuemax={ms(end)} aria-valuenow={ms(now)}
-            aria-valuetext={words::clock(now)} {onkeydown} {onpointerdown} {onpointermove}
+            aria-valuetext={clock} {onkeydown} {onpointerdown} {onpointermove}
             onpointerup={stop.clone()} onpointercancel={stop}>
             <svg ref={track} aria-hidden="true" focusable="false">
                 <line class="timeline-track" x1="0" x2="100%" y1={FIRST_LANE_Y.to_string()}

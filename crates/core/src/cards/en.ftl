@@ -43,6 +43,7 @@ card-keeps-for-later = { $tense ->
    *[other] { $node } will keep it for later.
     }
 card-arrived = { $node } received it at { $seconds } s.
+card-arrived-step = { $node } received it at step { $step }.
 card-lost = { $tense ->
     [past] This message was lost.
    *[other] This message will be lost.
@@ -105,6 +106,7 @@ card-list-of-many = { $first } and { $count } more
 
 card-last-decision = Last decision, at { $seconds } s:
 card-last-event = Last logged, at { $seconds } s:
+card-last-event-step = Last logged, at step { $step }:
 card-at-that-moment = At that moment:
 card-received = It received { $message } from { $from }.
 card-client = Client { $client }

@@ -69,11 +69,11 @@ fn undrawn_fields(session: &Session, node: NodeId) -> Vec<Field> {
 fn last_decision(session: &Session, node: NodeId) -> Option<Verdict> {
     let past = Past::of(&session.branch_run().play, session.event_count());
     let note = last_note(&past, node);
-    let headline =
-        |id, event| say(id, &[("seconds", words::seconds(past.record(event).time).into())]);
     if past.play.protocol.guest.is_some() {
         let entry = words::truncate_middle(past.formatter().row(note?)?.text, BODY_CHARS_MAX);
-        let verdict = Verdict::new(headline("card-last-event", note?), &[entry]);
+        let ids = ["card-last-event", "card-last-event-step"];
+        let (id, moment) = words::about_moment(ids, past.record(note?).time, session.time_scale());
+        let verdict = Verdict::new(say(id, &[moment]), &[entry]);
         return Some(Verdict { event: note, ..verdict });
     }
     let handler = note.map(|note| past.handler(note)).max(last_reaction(&past, node))?;
@@ -92,7 +92,8 @@ fn last_decision(session: &Session, node: NodeId) -> Option<Verdict> {
         let effects = Effects::of(&past, handler);
         (told_by_notes(&effects), applied_rules(session, &past, &effects.events, &[], false))
     };
-    let verdict = Verdict::new(headline("card-last-decision", handler), &reason);
+    let headline = say("card-last-decision", &[("seconds", words::seconds(record.time).into())]);
+    let verdict = Verdict::new(headline, &reason);
     Some(Verdict { rule, event: Some(note.unwrap_or(handler)), ..verdict })
 }
 

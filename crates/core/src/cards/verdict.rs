@@ -27,7 +27,9 @@ pub(super) fn of_ending(session: &Session, past: &Past<'_>, ending: u32) -> Verd
     let verdict = if past.is(ending, EventKind::Lost) {
         teller.loss()
     } else if session.is_recording() {
-        Verdict::new(teller.say("card-arrived", &[]), &[])
+        let ids = ["card-arrived", "card-arrived-step"];
+        let (id, moment) = words::about_moment(ids, past.record(ending).time, session.time_scale());
+        Verdict::new(teller.say(id, &[moment]), &[])
     } else {
         teller.delivery()
     };

@@ -8,6 +8,7 @@
 pub use super::language::{Language, in_english, language, language_tag, set_language, translated};
 pub use crate::base::truncate::truncate_middle;
 use crate::catalogue::protocol_catalogue::{self, LoadableProtocol};
+use faultline_foreign::TimeScale;
 use faultline_kernel::{Span, Time, Value};
 #[doc(hidden)]
 pub use faultline_picture::internal::is_ideographic;
@@ -203,6 +204,28 @@ pub fn span(span: Span) -> String {
 pub fn seconds(time: Time) -> String {
     let millis = time.0 / 1_000;
     with_decimal_mark(format!("{}.{:03}", millis / 1_000, millis % 1_000))
+}
+
+/// A moment as a clock shows it: `1.382 s`, or `step 3` if times only give an order.
+#[must_use]
+pub fn moment(time: Time, scale: TimeScale) -> String {
+    match scale.step(time.0) {
+        Some(step) => say("word-step", &[("number", step.into())]),
+        None => say("word-seconds", &[("number", seconds(time).into())]),
+    }
+}
+
+/// The id and the argument of a text about a moment. The first of the `ids` takes `$seconds`, and
+/// the second `$step`.
+pub(crate) fn about_moment(
+    ids: [&'static str; 2],
+    time: Time,
+    scale: TimeScale,
+) -> (&'static str, (&'static str, TextArgument)) {
+    match scale.step(time.0) {
+        Some(step) => (ids[1], ("step", step.into())),
+        None => (ids[0], ("seconds", seconds(time).into())),
+    }
 }
 
 /// A number that was written with a decimal point, with the mark of the language instead.

@@ -5,7 +5,7 @@ use crate::catalogue::protocol_entry::ProtocolEntry;
 use crate::run::causes::Evidence;
 use crate::scenario::guest::Guest;
 use crate::scenario::protocol_parts::invalid_config;
-use crate::{Error, Scenario};
+use crate::{Error, Scenario, TimeScale};
 use faultline_code::limits::PROGRAM_BYTES_MAX;
 use faultline_code::{Code, Config, Disk, ENGINE};
 use faultline_sim::{ErasedValue, World};
@@ -20,6 +20,7 @@ static HOOKS: Guest = Guest {
     members,
     world,
     end: |scenario| Some(config(scenario)?.end()),
+    time_scale: |_| TimeScale::Seconds,
     respell: node_names::respell,
     figure: |_, _| None,
     chaos: random_faults::with_random_faults,

@@ -6,7 +6,7 @@ use crate::catalogue::protocol_entry::ProtocolEntry;
 use crate::catalogue::words::plain;
 use crate::scenario::Network;
 use crate::scenario::guest::Guest;
-use crate::{Error, Scenario};
+use crate::{Error, Scenario, TimeScale};
 use faultline_kernel::Time;
 use faultline_picture::internal::Drawn;
 use faultline_sim::{Recipe, World};
@@ -19,6 +19,7 @@ static HOOKS: Guest = Guest {
     members,
     world,
     end: |scenario| Some(Diagram::read(&scenario.program).ok()?.end()),
+    time_scale: |_| TimeScale::Seconds,
     respell: |_, _| Ok(()),
     chaos: |_, _| Err(Error::new(plain("diagram-cannot-branch"))),
     figure,

@@ -18,4 +18,5 @@ export-for-teacher = For the teacher
 export-new-run = A new run begins.
 export-answer-is = { $question } The answer is “{ $answer }”. { $because }
 export-heading = { $title }, at { $seconds } s
+export-heading-step = { $title }, in the order of events, at step { $step }
 export-sample = Cells: a sample of { $count } nodes

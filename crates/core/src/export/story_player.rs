@@ -136,7 +136,7 @@ impl StoryPlayer {
     /// The time, or the cycle of a swarm.
     pub(super) fn clock_text(&self) -> String {
         match self {
-            Self::Run(session) => format!("{} s", crate::words::seconds(session.moment().time)),
+            Self::Run(session) => crate::words::moment(session.moment().time, session.time_scale()),
             Self::Swarm(swarm) => swarm.clock_text(),
         }
     }

@@ -28,6 +28,9 @@ recording-field-sent = messages sent
 recording-field-received = messages received
 recording-field-body = content
 
+recording-earlier = earlier
+recording-latest = latest
+
 recording-note-logs = { $node } logs: { $text }
 recording-note-operates = { $node } { $text }
 recording-note-finding = The check reports: { $text }
@@ -69,7 +72,7 @@ recording-invalid = Not valid.
 recording-invalid-operations = Not valid. A reply that shows a fault is marked in red.
 recording-unchecked = Faultline has not checked these operations.
 recording-undecided = The check could not decide.
-recording-untimed = The times in this recording were not measured. They only show the order of events.
+recording-untimed = This recording has no usable times, so its steps show only the order of events.
 recording-many-faults = It has too many faults to draw them all. Messages still arrive as they did.
 recording-cannot-branch = A recording has no code, so it cannot branch.
 recording-cannot-link = A link cannot carry a recording, which stays in your browser. To share it, save it and send the file.

@@ -17,6 +17,9 @@ static HOOKS: Guest = Guest {
     members: |scenario, _| Ok(script(scenario)?.members.len()),
     world,
     end: |scenario| Some(script_of(scenario)?.end),
+    time_scale: |scenario| {
+        script_of(scenario).map(|script| script.recording.time_scale()).unwrap_or_default()
+    },
     respell: |_, _| Ok(()),
     figure: |_, _| None,
     chaos: |_, _| Err(Error::new(plain("recording-cannot-branch"))),

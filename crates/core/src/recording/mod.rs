@@ -8,6 +8,7 @@ mod script;
 mod faults;
 mod operations;
 mod protocol;
+mod log_prefix;
 mod picture;
 mod as_diagram;
 #[cfg(test)]
@@ -21,10 +22,10 @@ pub use faultline_foreign::recording::{BYTES_MAX, Recording};
 use crate::analysis::client_operations::{ClientOperation, Linearizability};
 use crate::catalogue::words::say;
 use crate::scenario::Attachment;
-use crate::{Error, Scenario, Session};
+use crate::{Error, Scenario, Session, TimeScale};
 use faultline_foreign::Evidence;
 use faultline_foreign::recording::Class;
-use faultline_kernel::Time;
+use faultline_kernel::{Span, Time};
 use script::Script;
 use std::sync::Arc;
 
@@ -117,6 +118,22 @@ pub fn about_operations(session: &Session) -> Option<String> {
         None => "recording-unchecked",
     };
     script.operations.has_other_kinds.then(|| say(id, &[]))
+}
+
+/// Whether the times of a session are seconds, or only give the order of a recording's events.
+#[must_use]
+pub fn time_scale(session: &Session) -> TimeScale {
+    session.time_scale()
+}
+
+/// How long the last `count` events take before the recording of a session opens, if it plays one.
+#[must_use]
+pub fn opening_span(session: &Session, count: usize) -> Option<Span> {
+    let scenario = session.opened_scenario();
+    let (script, opening) = (script_of(scenario)?, scenario.open_us?);
+    let events = &script.recording.events;
+    let end = events.partition_point(|event| event.at_us <= opening.0);
+    Some(opening.since(Time(events.get(end.saturating_sub(count))?.at_us)))
 }
 
 /// The file of the recording of a session, if it plays one.

@@ -1,17 +1,20 @@
 //! The picture: a box for each node with its name and the last thing that it has written.
 
+use super::log_prefix::without_prefix;
 use super::protocol::{Entry, Playback};
 use super::script::{Deed, Member, Script};
 use faultline_code::one_line;
 use faultline_foreign::recording::{Action, Class, shortened};
+use faultline_kernel::Detail;
 use faultline_kernel::illustration::{
     Card, Content, Graph, Illustrated, Illustration, Phrase, Row, Sign, Structure,
 };
 use serde_json::Value;
 
-/// How many bytes of a text a card has, and a message.
+/// How many bytes of a text a card has, a message, and a line on a lane.
 const CARD_BYTES_MAX: usize = 22;
 const MESSAGE_BYTES_MAX: usize = 36;
+const LINE_BYTES_MAX: usize = 100;
 /// With more of these, or more servers, all nodes stand in one ring.
 const COLUMN_NODES_MAX: usize = 7;
 const SERVERS_IN_ROWS_MAX: usize = 8;
@@ -26,7 +29,7 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Playback>) -> Illustration {
             Class::Service => Sign::new("Database"),
         };
         let mut card = Card::new(sign, Some(Phrase::text(member.name.clone())));
-        let words = node.and_then(|node| node.last_note).map(|deed| words(script, deed));
+        let words = node.and_then(|node| node.last_note).map(|deed| on_card(script, deed));
         let row = |words| Row::new(Phrase::default(), Content::plain(Phrase::text(words)));
         card.rows.extend(words.map(row));
         card.box_lines = Some(u8::from(member.has_log));
@@ -41,9 +44,9 @@ pub(super) fn illustrate(moment: &Illustrated<'_, Playback>) -> Illustration {
     picture
 }
 
-/// The few words by which a message is called.
+/// The few words by which a message is called, or that a lane has for any other step.
 pub(super) fn brief(entry: &Entry) -> String {
-    let Deed::Send(event, _) = entry.deed else { return words(&entry.script, entry.deed) };
+    let Deed::Send(event, _) = entry.deed else { return on_lane(entry) };
     let Action::Send { kind, text, .. } = entry.script.action(event) else { return String::new() };
     let body = serde_json::from_str::<Value>(text).ok().filter(|body| body["type"] == **kind);
     let words = match body {
@@ -56,15 +59,27 @@ pub(super) fn brief(entry: &Entry) -> String {
     one_line(&shortened(words.trim(), MESSAGE_BYTES_MAX))
 }
 
-fn words(script: &Script, deed: Deed) -> String {
+fn on_lane(entry: &Entry) -> String {
+    let Entry { script, deed } = entry;
+    let words = match deed {
+        Deed::Log(event) => message_in(script, *event).to_owned(),
+        _ => entry.full().trim_end_matches(['.', '。']).to_owned(),
+    };
+    one_line(&shortened(&words, LINE_BYTES_MAX))
+}
+
+/// What a line of a log says after its level, its module and the name of its node.
+fn message_in(script: &Script, event: u32) -> &str {
+    let Action::Log { node, text } = script.action(event) else { return "" };
+    without_prefix(text, &script.recording.nodes[*node as usize].name)
+}
+
+fn on_card(script: &Script, deed: Deed) -> String {
     let short = |text: &str| one_line(&shortened(text.trim(), CARD_BYTES_MAX));
     match deed {
         Deed::Call(place) => short(&script.operations.label(place, false)),
         Deed::End(place) => short(&script.operations.label(place, true)),
-        Deed::Log(event) => match script.action(event) {
-            Action::Log { text, .. } => short(text),
-            _ => String::new(),
-        },
+        Deed::Log(event) => short(message_in(script, event)),
         Deed::Send(..) | Deed::Finding(_) => String::new(),
     }
 }

@@ -18,6 +18,7 @@ pub(crate) mod news;
 pub(crate) mod node_table;
 pub(crate) mod timeouts;
 mod positions;
+mod recorded_lines;
 pub(crate) mod scenario_run;
 mod sendings;
 pub(crate) mod scene_builder;

@@ -1,5 +1,6 @@
 //! The logs of all nodes, aligned by index; or their fields if the protocol has no log.
 
+use crate::catalogue::words::plain;
 use crate::run::event_text;
 use crate::run::scenario_run::{ScenarioRun, indexed_strip};
 use faultline_kernel::{Field, NodeId, ProtocolInfo, StripCell};
@@ -7,6 +8,9 @@ use faultline_kernel::{Field, NodeId, ProtocolInfo, StripCell};
 /// How many events are replayed to see a log as it was before a crash, and among how many nodes.
 const REPLAYED_MAX: u32 = 4_000;
 const REPLAYED_NODES_MAX: usize = 20;
+/// How many lines of each node the table of a recording has, and how many events it searches.
+const LINES_MAX: usize = 4;
+const SEARCHED_EVENTS_MAX: u32 = 200_000;
 
 /// A table with a row for each node.
 #[derive(Clone, PartialEq, Debug)]
@@ -52,7 +56,8 @@ impl NodeTable {
         let logs: Vec<(usize, Vec<StripCell>)> = nodes().map(log).collect();
         let longest = logs.iter().map(|(before, cells)| before + cells.len()).max().unwrap_or(0);
         if longest == 0 {
-            return Self::of_fields(about, play, columns_max);
+            let lines = Self::of_recorded_lines(play, columns_max.min(LINES_MAX));
+            return lines.unwrap_or_else(|| Self::of_fields(about, play, columns_max));
         }
         let before = longest.saturating_sub(columns_max);
         let row = |(start, cells): (usize, Vec<StripCell>)| {
@@ -66,6 +71,27 @@ impl NodeTable {
             // A protocol that exports whole logs colours their entries by term.
             has_terms: nodes().any(|node| play.has_full_strip(node)),
         }
+    }
+
+    /// The last lines of each node, if the run is a recording that has any.
+    fn of_recorded_lines(play: &ScenarioRun, columns_max: usize) -> Option<Self> {
+        let (end, mut rows) = (play.run.view().events(), vec![Vec::new(); play.members()]);
+        for (event, record) in
+            play.recorded_lines(end.saturating_sub(SEARCHED_EVENTS_MAX)..end).rev()
+        {
+            let row = &mut rows[record.node as usize];
+            if row.len() < columns_max {
+                row.extend(play.brief(event));
+            }
+        }
+        let columns = rows.iter().map(Vec::len).max().filter(|count| *count > 0)?;
+        let mut names = vec![plain("recording-earlier"); columns - 1];
+        names.push(plain("recording-latest"));
+        for row in &mut rows {
+            row.resize(columns, String::new());
+            row.reverse();
+        }
+        Some(Self::Fields { names, rows })
     }
 
     fn of_fields(about: &ProtocolInfo, play: &ScenarioRun, columns_max: usize) -> Self {

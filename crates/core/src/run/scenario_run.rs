@@ -4,10 +4,11 @@ use crate::catalogue::decision_notes::DecisionNotes;
 use crate::catalogue::protocol_entry::ProtocolEntry;
 use crate::catalogue::words;
 use crate::run::log_index::LogIndex;
+use crate::scenario::guest::hooks_of;
 use crate::scenario::node_names::NodeNames;
 use crate::scenario::sites::{Distances, Site};
 use crate::scenario::start::Start;
-use crate::{Error, Input, Scenario, Staging};
+use crate::{Error, Input, Scenario, Staging, TimeScale};
 use faultline_kernel::{
     CellState, EarlierOperation, MessageView, NodeId, NodeSpec, NodeView, Span, StripCell, Time,
 };
@@ -31,6 +32,7 @@ pub(crate) struct ScenarioRun {
     pub(crate) first_distances: Rc<Distances>,
     /// When it ends by itself.
     pub(crate) own_end: Option<Time>,
+    pub(crate) time_scale: TimeScale,
     pub(crate) decision_notes: Rc<DecisionNotes>,
     log_index: RefCell<LogIndex>,
     /// The names that the scenario gives, and all names once a text has needed them.
@@ -69,6 +71,8 @@ impl ScenarioRun {
             earlier_operations: earlier_operations.into(),
             first_distances: Rc::new(Distances::of(&scenario.network)),
             own_end: scenario.own_end(),
+            time_scale: hooks_of(&scenario.protocol)
+                .map_or(TimeScale::Seconds, |hooks| (hooks.time_scale)(scenario)),
             log_index: RefCell::default(),
             names: Rc::new((scenario.staging.without_steps(), OnceCell::new())),
         })
@@ -207,6 +211,7 @@ impl ScenarioRun {
             run,
             protocol: self.protocol,
             own_end: self.own_end,
+            time_scale: self.time_scale,
             log_index: RefCell::default(),
             names: Rc::clone(&self.names),
             first_distances: Rc::clone(&self.first_distances),

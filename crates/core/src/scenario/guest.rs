@@ -5,6 +5,7 @@
 use crate::catalogue::protocol_catalogue;
 use crate::catalogue::protocol_entry::ProtocolEntry;
 use crate::{Error, Scenario};
+use faultline_foreign::TimeScale;
 use faultline_kernel::Time;
 use faultline_picture::internal::Drawn;
 use faultline_sim::World;
@@ -22,6 +23,8 @@ pub(crate) struct Guest {
     pub(crate) world: fn(&Scenario, WorldConfig<'_>) -> Result<World, Error>,
     /// When the run ends by itself.
     pub(crate) end: fn(&Scenario) -> Option<Time>,
+    /// Whether its times are seconds, or only give an order.
+    pub(crate) time_scale: fn(&Scenario) -> TimeScale,
     /// Changes what the JSON of a scenario calls its nodes.
     pub(crate) respell: fn(&mut Value, Spelling) -> Result<(), Error>,
     /// The same scenario with this seed, and with random faults instead of its inputs.

@@ -325,8 +325,9 @@ impl Session {
                 if progress == Progress::Full {
                     self.notify_full();
                 } else {
-                    let until = words::seconds(self.cursor.time).into();
-                    self.notice = Some(words::say("lab-no-mark", &[("seconds", until)]));
+                    let (ids, scale) = (["lab-no-mark", "lab-no-mark-step"], self.time_scale());
+                    let (id, until) = words::about_moment(ids, self.cursor.time, scale);
+                    self.notice = Some(words::say(id, &[until]));
                 }
                 return (used, true);
             }

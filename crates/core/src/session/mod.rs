@@ -265,7 +265,11 @@ impl Session {
     /// Whether it plays a recording, which cannot be changed, and which no link carries.
     #[must_use]
     pub fn is_recording(&self) -> bool {
-        self.protocol() == "recording"
+        self.branch_run().play.is_recording()
+    }
+
+    pub(crate) fn time_scale(&self) -> crate::TimeScale {
+        self.branch_run().play.time_scale
     }
 
     /// Whether it shows a space-time diagram that a user has drawn.

@@ -18,6 +18,7 @@ why-continued = continued:
 why-no-routine = Routine messages, such as heartbeats, are left out.
 why-gaps = Events are left out at { $sign }, because the run is too long to draw in full.
 why-cut-short = The diagram ends early, at { $seconds } s, because it has no space for more.
+why-cut-short-step = The diagram ends early, at step { $step }, because it has no space for more.
 why-too-many = No space for { $count } lanes, so this is the graph.
 why-client = Client
 why-asks = { $request } at { $node }

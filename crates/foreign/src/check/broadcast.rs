@@ -2,7 +2,7 @@
 //! has shown, is in every final read. Its stable latency is the time from then to the last read
 //! that lacks it.
 
-use super::{Check, Demands, seconds, whole};
+use super::{Check, Demands, whole};
 use crate::message::excerpt;
 use crate::operation::Outcome;
 use crate::verdict::Fault;
@@ -138,7 +138,7 @@ fn blame_losses(
         operation.node,
         names.item,
         witness.node,
-        seconds(time)
+        check.time_scale.words(time)
     );
     check.blame(Fault::Lost, read, Some(shown_by), text);
 }

@@ -1,6 +1,6 @@
 //! Registers: the history is given to the linearizability checker.
 
-use super::{Check, seconds};
+use super::Check;
 use crate::evidence::{Call, Evidence};
 use crate::message::error_code::{KEY_DOES_NOT_EXIST, PRECONDITION_FAILED};
 use crate::message::excerpt;
@@ -97,7 +97,8 @@ fn blame(check: &mut Check<'_>, culprit: usize) {
     let before = check.history.iter().enumerate().filter(is_before).max_by_key(|it| it.1.last_us());
     let mut text = format!("For key {key}, {} {}.", operation.node, claim(operation));
     if let Some((_, before)) = before {
-        text += &format!(" At {}, {} {}.", seconds(before.last_us()), before.node, claim(before));
+        let time = check.time_scale.words(before.last_us());
+        text += &format!(" At {time}, {} {}.", before.node, claim(before));
     }
     text += " No single copy of the register could give all the replies up to here.";
     let (history, before) = (check.history, before.map(|(place, _)| place));

@@ -1,7 +1,7 @@
 //! What single replies show: their form, echoes, and ids.
 
+use super::Check;
 use super::summary::Summary;
-use super::{Check, seconds};
 use crate::message::excerpt;
 use crate::operation::Operation;
 use crate::verdict::Fault;
@@ -81,7 +81,7 @@ pub(super) fn check_ids(check: &mut Check<'_>) -> Value {
             let is_later = check.history[place].last_us() >= check.history[other].last_us();
             let (first, second) = if is_later { (other, place) } else { (place, other) };
             let (before, node) = (&check.history[first], &check.history[second].node);
-            let (id, time) = (excerpt(&id.to_string()), seconds(before.last_us()));
+            let (id, time) = (excerpt(&id.to_string()), check.time_scale.words(before.last_us()));
             let text = format!("{node} gives the id {id}, which {} gave at {time}.", before.node);
             check.blame(Fault::DuplicateId, second, Some(first), text);
         }

@@ -212,7 +212,13 @@ fn a_stale_read_of_a_register_is_blamed_beside_the_write_that_it_misses() {
 The operations on key 0:
   c1 at n0, 1.000 s to 1.001 s: write 2
 ✗ c1 at n1, 2.000 s to 2.001 s: read → 1";
-    assert_eq!(stale.evidence_of(&stale.findings[0]).expect("it has some").to_text(), shown);
+    assert_eq!(
+        stale
+            .evidence_of(&stale.findings[0])
+            .expect("it has some")
+            .to_text(crate::TimeScale::Seconds),
+        shown
+    );
     for value in [1, 2] {
         let verdict = after(unanswered(write(2)), read("n1", "value", json!(value)));
         assert_eq!(verdict.validity, Validity::Valid);

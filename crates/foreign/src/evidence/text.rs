@@ -1,15 +1,17 @@
 //! Evidence as lines of text, for a terminal.
 
 use super::{Call, Edge, Evidence, LogEntry, Status};
-use crate::check::seconds;
+use crate::TimeScale;
 
 impl Evidence {
     /// A few lines for a terminal. They may contain whatever characters the nodes have written.
     #[must_use]
-    pub fn to_text(&self) -> String {
+    pub fn to_text(&self, scale: TimeScale) -> String {
+        let marked = |call| marked(call, scale);
         let lines: Vec<String> = match self {
             Self::Cycle { transactions, edges } => {
-                let named = |(number, call): (usize, &Call)| format!("T{number}  {}", call.line());
+                let named =
+                    |(number, call): (usize, &Call)| format!("T{number}  {}", call.line(scale));
                 (1..).zip(transactions).map(named).chain(edges.iter().map(Edge::line)).collect()
             }
             Self::Log { key, entries, calls } => {
@@ -26,9 +28,9 @@ impl Evidence {
 }
 
 impl Call {
-    fn line(&self) -> String {
+    fn line(&self, scale: TimeScale) -> String {
         let Self { client, node, .. } = self;
-        let (from, to) = (seconds(self.asked_us), seconds(self.ended_us));
+        let (from, to) = (scale.words(self.asked_us), scale.words(self.ended_us));
         let status = match self.status {
             Status::Ok => "",
             Status::Failed => " (failed)",
@@ -40,8 +42,8 @@ impl Call {
     }
 }
 
-fn marked(call: &Call) -> String {
-    format!("{} {}", if call.is_culprit { '✗' } else { ' ' }, call.line())
+fn marked(call: &Call, scale: TimeScale) -> String {
+    format!("{} {}", if call.is_culprit { '✗' } else { ' ' }, call.line(scale))
 }
 
 impl Edge {

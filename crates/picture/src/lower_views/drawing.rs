@@ -25,6 +25,8 @@ pub enum Role {
     Label,
     /// An event that the timeline marks too.
     Event(MarkLevel),
+    /// A line that a node of a recording has logged, or a half of a client's operation.
+    Entry,
     /// A node starts again.
     Restart,
     /// The moment that is shown.

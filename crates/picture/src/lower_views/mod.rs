@@ -6,6 +6,7 @@
 mod chart;
 mod clients;
 mod drawing;
+mod lane_entries;
 mod message_labels;
 mod row_heading;
 mod space_time;
@@ -17,6 +18,7 @@ mod time_axis;
 pub use chart::{Chart, Series};
 pub use clients::{Operation, lay_out_operations};
 pub use drawing::{Drawing, Id, Role, ViewMark};
+pub use lane_entries::LaneEntry;
 pub use row_heading::RowHeading;
 pub use space_time::{Annotations, SpaceTimeDiagram};
 pub use table::{Table, TableCell};

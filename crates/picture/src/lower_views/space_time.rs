@@ -2,6 +2,7 @@
 //! each node, time to the right, and messages as arrows.
 
 use super::drawing::{Drawing, Id, Role};
+use super::lane_entries::{self, LaneEntry};
 use super::message_labels::{self, LabelledArrow};
 use super::row_heading::{self, MARGIN, RowHeading};
 use super::time_axis::TimeAxis;
@@ -44,6 +45,8 @@ pub struct SpaceTimeDiagram {
     pub length: Span,
     /// Writes a time of the axis.
     pub time_label: fn(Time) -> String,
+    /// The least time between two labels of the axis.
+    pub tick_min: Span,
     /// The node whose name is highlighted.
     pub selected: Option<NodeId>,
     /// The events that are highlighted.
@@ -61,6 +64,8 @@ pub struct Annotations {
     pub sides: Vec<Vec<usize>>,
     /// When links were cut, and their ends.
     pub cuts: Vec<(Time, [NodeId; 2])>,
+    /// The lines that the nodes of a recording have logged, the latest first.
+    pub entries: Vec<LaneEntry>,
 }
 
 impl SpaceTimeDiagram {
@@ -80,6 +85,25 @@ impl SpaceTimeDiagram {
     /// Lays it out in this size, with words, colours and the faults of the network.
     #[must_use]
     pub fn lay_out_with(&self, annotations: &Annotations, size: Point) -> Drawing {
+        self.draw(annotations, size).0
+    }
+
+    /// The same for a file, in which nobody can point at a dot. The lines of a recording that have
+    /// no space at their lanes are listed below.
+    #[must_use]
+    pub fn lay_out_sheet(&self, annotations: &Annotations, size: Point) -> Drawing {
+        let (mut drawing, unwritten) = self.draw(annotations, size);
+        let line = |entry: &LaneEntry| {
+            let row = self.rows.iter().find(|row| row.node == entry.node);
+            let (time, name) = ((self.time_label)(entry.time), row.map_or("", |row| &row.name));
+            (entry.event, format!("{time} · {name}: {}", entry.words))
+        };
+        lane_entries::list_below(&mut drawing, unwritten.into_iter().rev().map(line));
+        drawing
+    }
+
+    /// Also returns the entries whose words have found no space.
+    fn draw<'a>(&self, annotations: &'a Annotations, size: Point) -> (Drawing, Vec<&'a LaneEntry>) {
         let area = Self::area(size);
         let axis = TimeAxis { area, until: self.until, length: self.length };
         let pitch = (area.bottom - TOP) / float(self.rows.len().max(1));
@@ -100,12 +124,15 @@ impl SpaceTimeDiagram {
             let canvas = drawing.begin(role, Id::Event(mark.event));
             layout.draw_event(canvas, mark);
         }
+        let entries = annotations.entries.iter().map(|it| (it, layout.at(it.node, it.time)));
+        let bounds = Rect { right: size.x, ..area };
+        let unwritten = lane_entries::draw(&mut drawing, &Vec::from_iter(entries), bounds, pitch);
         layout.draw_labels(&mut drawing);
         let step = if pitch >= NAMED_PITCH_MIN { 1 } else { 10 };
         for row in self.rows.iter().step_by(step) {
             layout.draw_heading(&mut drawing, row);
         }
-        drawing
+        (drawing, unwritten)
     }
 }
 
@@ -173,7 +200,7 @@ impl Layout<'_> {
             let partition = LanePartition { ends, lanes: lanes.collect(), pitch: self.pitch };
             partition.draw(drawing.begin(Role::Partition, Id::None));
         }
-        axis.draw(drawing, self.diagram.time_label);
+        axis.draw(drawing, self.diagram.time_label, self.diagram.tick_min);
         let canvas = drawing.begin(Role::Now, Id::None);
         canvas.path(axis.line(axis.until), Paint::line(Colour::Soft, 1.5));
     }

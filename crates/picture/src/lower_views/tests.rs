@@ -33,6 +33,7 @@ fn a_narrow_diagram_keeps_the_name_of_a_node_and_has_fewer_times() {
         until: Time(30),
         length: Span(40),
         time_label: |time| time.0.to_string(),
+        tick_min: Span(1),
         selected: None,
         causes: Vec::new(),
     };

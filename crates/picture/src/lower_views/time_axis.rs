@@ -29,11 +29,12 @@ impl TimeAxis {
         [self.area.top, self.area.bottom].map(|y| Point::new(self.x(time), y))
     }
 
-    /// Lines at round times, with their labels below the area.
-    pub(super) fn draw(&self, drawing: &mut Drawing, label: fn(Time) -> String) {
+    /// Lines at round times, with their labels below the area. They are at least `tick_min` apart.
+    pub(super) fn draw(&self, drawing: &mut Drawing, label: fn(Time) -> String, tick_min: Span) {
         let labels_max = ((self.area.size().x / LABEL_PITCH_MIN) as u64).max(1);
         let mut steps = (0..19).flat_map(|power| [1, 2, 5].map(|it| it * 10_u64.pow(power)));
-        let step = steps.find(|it| *it >= self.length.0.div_ceil(labels_max)).unwrap_or(u64::MAX);
+        let least = self.length.0.div_ceil(labels_max).max(tick_min.0);
+        let step = steps.find(|it| *it >= least).unwrap_or(u64::MAX);
         let first = self.until.0.saturating_sub(self.length.0).div_ceil(step);
         let bounds = Rect::at(Point::default(), drawing.size());
         let canvas = drawing.begin(Role::Axis, Id::None);

@@ -51,6 +51,7 @@ pub(super) fn record(file: &HistoryFile, recording: &mut Recording) -> Result<()
         json!(line)
     });
     let doubts = file.doubts(&meaning, &order.verdict, STEPS_MAX, &[]);
+    let ambiguity = file.ambiguity(&doubts).map(sentence);
     let doubts = doubts.iter().map(sentence);
     let mut verdict = Verdict::default();
     match &order.verdict {
@@ -67,6 +68,9 @@ pub(super) fn record(file: &HistoryFile, recording: &mut Recording) -> Result<()
         Order::Unknown => {
             let text = "The check has given up; faultline linearize can take more steps.";
             verdict.add(at_end(Fault::Undecided, text.to_owned(), recording));
+        }
+        Order::NotLinearizable { .. } if let Some(text) = ambiguity => {
+            verdict.add(at_end(Fault::Undecided, text, recording));
         }
         Order::NotLinearizable { lines, key, .. } => {
             let key = timeline.plain(serde_json::from_str(key).ok().as_ref());
@@ -133,7 +137,7 @@ fn evidence(timeline: &Timeline<'_>, until_us: u64) -> Option<(Finding, Evidence
     let calls = timeline.calls.iter().take_while(|call| call.at_us <= until_us);
     let operations = calls.map(|call| operation(timeline, call, until_us));
     let operations: Vec<Operation> = operations.collect::<Option<_>>()?;
-    let demands = Demands { steps_max: STEPS_MAX, ..Demands::default() };
+    let demands = Demands { steps_max: STEPS_MAX, ..timeline.demands() };
     let verdict = check_plan(&Plan::of(WorkloadKind::LinKv), &operations, &demands, 0);
     let finding = verdict.findings.iter().find(|it| it.fault == Fault::NotLinearizable)?;
     Some((finding.clone(), verdict.evidence_of(finding)?))

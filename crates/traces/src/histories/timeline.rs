@@ -3,12 +3,9 @@
 use crate::history_file::{Entry, HistoryFile, is_transaction, plain};
 use faultline_check::LineKind;
 use faultline_foreign::recording::{EVENTS_MAX, TIME_US_MAX};
-use faultline_foreign::{Operation, excerpt};
+use faultline_foreign::{Demands, Operation, STEP_US, TimeScale, excerpt};
 use serde_json::Value;
 use std::collections::{BTreeMap, VecDeque};
-
-/// The time from one entry to the next, where they have no times.
-const STEP_US: u64 = 10_000;
 
 /// The operations of a history.
 pub(super) struct Timeline<'a> {
@@ -131,6 +128,11 @@ impl<'a> Timeline<'a> {
                 .to_owned(),
         );
         Ok(())
+    }
+
+    /// The usual demands, with findings that quote no time which the file lacks.
+    pub(super) fn demands(&self) -> Demands {
+        Demands { time_scale: TimeScale::of(self.is_timed), ..Demands::default() }
     }
 
     /// The value of an entry as a node would have sent it.

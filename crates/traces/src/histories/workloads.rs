@@ -8,9 +8,7 @@ use super::timeline::{Call, Timeline};
 use crate::CheckOptions;
 use crate::history_file::{Entry, HistoryFile};
 use faultline_foreign::recording::{Recording, shortened};
-use faultline_foreign::{
-    Demands, Fault, Operation, Plan, Verdict, WorkloadKind, check_plan, excerpt,
-};
+use faultline_foreign::{Fault, Operation, Plan, Verdict, WorkloadKind, check_plan, excerpt};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
@@ -56,7 +54,7 @@ pub(super) fn record(
     if workload.has_final_reads() && !file.is_cut_off() {
         recording.remarks.extend(final_reads::infer(&mut operations));
     }
-    let mut verdict = check_plan(&plan, &operations, &Demands::default(), 0);
+    let mut verdict = check_plan(&plan, &operations, &timeline.demands(), 0);
     if !file.is_cut_off() {
         demand_successes(&operations, &mut verdict);
     }

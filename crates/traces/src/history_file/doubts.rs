@@ -57,6 +57,13 @@ impl HistoryFile {
         }
         doubts
     }
+
+    /// The doubt that rules out any verdict, because the file supports both readings equally.
+    #[must_use]
+    pub fn ambiguity<'d>(&self, doubts: &'d [Doubt]) -> Option<&'d Doubt> {
+        let about_pairs = doubts.iter().find(|doubt| doubt.option == Some("--pairs"));
+        about_pairs.filter(|_| self.pair_evidence() == PairEvidence::Ambiguous)
+    }
 }
 
 impl Questioned<'_> {

@@ -3,7 +3,8 @@
 
 use super::{Entry, completions, error};
 use faultline_check::{HistoryError, HistoryLine, LineKind, OpFunction};
-use serde_json::Value;
+use serde_json::{Value, json};
+use std::borrow::Cow;
 
 /// What speaks for values that are pairs `[key value]`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -15,7 +16,7 @@ pub enum PairEvidence {
     /// All values are lists of two, and reads are called with what they will return.
     Ambiguous,
     /// A read is called with `[key null]`; or all values are lists of two, and a `cas` is called
-    /// with `[key [expected new]]`.
+    /// with `[key [expected new]]` or `[key expected new]`.
     Strong,
 }
 
@@ -30,7 +31,7 @@ pub(super) fn evidence(entries: &[Entry]) -> PairEvidence {
     }
     let is_cas = |call: &&HistoryLine| call.function == Some(OpFunction::Cas);
     let is_two = |value: &Value| value.as_array().is_some_and(|parts| parts.len() == 2);
-    let writes_pair = |call| pair(call).is_some_and(|(_, value)| !is_cas(&call) || is_two(value));
+    let writes_pair = |call| pair(call).is_some_and(|(_, value)| !is_cas(&call) || is_two(&value));
     let reads_pair = |(call, end): (usize, usize)| {
         let (call, end) = (&entries[call].content, &entries[end].content);
         !is_read(call) || end.kind != LineKind::Ok || pair(end).is_some()
@@ -75,16 +76,19 @@ fn split_entry(Entry { line, content, .. }: &mut Entry) -> Result<(), HistoryErr
         return Err(error(
             *line,
             "values are read as pairs [key value], and this entry has no such pair or a key of \
-             its own; --pairs values reads every value whole",
+             its own; write the value of every operation as [key value], or of none",
         ));
     };
-    (content.key, content.value) = (Some(key.clone()), Some(value.clone()));
+    (content.key, content.value) = (Some(key.clone()), Some(value.into_owned()));
     Ok(())
 }
 
-fn pair(line: &HistoryLine) -> Option<(&Value, &Value)> {
+fn pair(line: &HistoryLine) -> Option<(&Value, Cow<'_, Value>)> {
     match line.value.as_ref()?.as_array()?.as_slice() {
-        [key, value] if !key.is_null() => Some((key, value)),
+        [key, value] if !key.is_null() => Some((key, Cow::Borrowed(value))),
+        [key, expected, new] if !key.is_null() && line.function == Some(OpFunction::Cas) => {
+            Some((key, Cow::Owned(json!([expected, new]))))
+        }
         _ => None,
     }
 }

@@ -45,21 +45,28 @@ impl Line {
     }
 
     pub(super) fn with_time(line: &str) -> Option<Self> {
+        Some(Self::of_any(line)).filter(|line| !line.time.is_empty())
+    }
+
+    /// Any line, with its time if it has one.
+    pub(super) fn of_any(line: &str) -> Self {
         let line = line.replace('\u{a0}', " ");
         let line = line.trim().trim_start_matches("> ");
-        if line.starts_with("{\"") {
-            return Self::from_json(&serde_json::from_str(line).ok()?);
+        let (container, rest) = container(line).map_or((None, line), |it| (Some(it.0), it.1));
+        let is_json = rest.starts_with("{\"");
+        let record = is_json.then(|| serde_json::from_str(rest).ok()).flatten();
+        let read = record.as_ref().and_then(Self::from_json);
+        let read =
+            read.or_else(|| Self::from_text(rest).filter(|_| !is_json || container.is_some()));
+        let mut read = read.unwrap_or_else(|| Self {
+            time: String::new(),
+            fields: node_fields(rest),
+            text: rest.to_owned(),
+        });
+        if let Some(container) = container {
+            read.fields = vec![(0, container.to_owned())];
         }
-        if let Some((container, rest)) = line.split_once(" | ")
-            && container.starts_with(char::is_lowercase)
-            && !container.trim_end().contains(' ')
-        {
-            return Some(Self {
-                fields: vec![(0, container.trim_end().into())],
-                ..Self::from_text(rest)?
-            });
-        }
-        Self::from_text(line)
+        read
     }
 
     fn from_json(record: &Value) -> Option<Self> {
@@ -69,11 +76,15 @@ impl Line {
         };
         let text = read(&["msg", "message", "event", "text"])?;
         let fields = (1..NODE_KEYS.len()).filter_map(|key| Some((key, read(&[NODE_KEYS[key]])?)));
-        Some(Self { time: read(&TIME_KEYS)?, fields: fields.collect(), text })
+        Some(Self { time: read(&TIME_KEYS).unwrap_or_default(), fields: fields.collect(), text })
     }
 
     fn from_text(line: &str) -> Option<Self> {
         let [before, time, after] = time_of_day(line).or_else(|| counter(line))?;
+        // In `[12:00:00 INFO raft] starts` the bracket is not only around the time.
+        let rest = after.trim_start();
+        let closes = rest.find(['[', ']']).is_some_and(|at| at > 0 && rest[at..].starts_with(']'));
+        let opens = before.ends_with('[') && closes;
         let before = before.trim_end_matches(['[', '(', '"', ' ']);
         let is_logfmt = before.ends_with('=');
         let before = match before.strip_suffix('=') {
@@ -81,10 +92,18 @@ impl Line {
             None => before,
         };
         let after = after.trim_start_matches([']', ')', '"', ':', ',', '|', ' ', '\t']);
-        let text = format!("{before} {after}").trim().to_owned();
+        let bracket = if opens { "[" } else { "" };
+        let text = format!("{before} {bracket}{after}").trim().to_owned();
         let fields = if is_logfmt { node_fields(&text) } else { Vec::new() };
         after.contains(char::is_alphabetic).then(|| Self { time: time.to_owned(), fields, text })
     }
+}
+
+/// The prefix of `docker compose logs`, and the rest of its line.
+pub(super) fn container(line: &str) -> Option<(&str, &str)> {
+    let (name, rest) = line.split_once(" | ").or_else(|| Some((line.strip_suffix(" |")?, "")))?;
+    let name = name.trim_end();
+    (name.starts_with(char::is_lowercase) && !name.contains(' ')).then_some((name, rest.trim()))
 }
 
 /// The fields such as `node=alice`, each with the index of its key in [`NODE_KEYS`].

@@ -6,7 +6,9 @@ mod mentions;
 mod node_names;
 mod numbering;
 mod runs;
+mod usual_layouts;
 
+use crate::shiviz::clocks::{has_clock, has_vector_clocks};
 use crate::shiviz::expression::{compile, for_each_match};
 use crate::shiviz::{self, Part};
 use crate::text::LeftOut;
@@ -50,7 +52,10 @@ pub(crate) fn import(text: &str, title: &str, options: &Options) -> Result<Impor
     let (mut skipped, mut remarks) = (LeftOut::default(), Vec::new());
     let entries = match options.expression.as_deref().or(own_expression) {
         Some(source) => matched_entries(log, source, &mut skipped)?,
-        None => usual_entries(log, &mut skipped, &mut remarks)?,
+        None => {
+            let read = line_reader(crate::head(log.text)).unwrap_or(Line::with_time);
+            usual_layouts::entries(log, read, &mut skipped, &mut remarks)?
+        }
     };
     let delimiter = options.delimiter.as_deref().or(own_delimiter);
     let delimiter = delimiter.map(|source| compile(source, text.len())).transpose()?;
@@ -63,19 +68,24 @@ pub(crate) fn import(text: &str, title: &str, options: &Options) -> Result<Impor
         let (number, count) = (chosen + 1, runs.len());
         recording.remarks.push(format!("This is run {number} of {count} in the log{name}."));
     }
-    recording.remarks.push("The log has no vector clocks, so no messages are drawn.".to_owned());
-    let has_times = entries.iter().any(|entry| !entry.time.is_empty());
-    remarks.extend(skipped.remark(match has_times {
-        true => "there is no time, or no node that is named as in the other lines",
-        false => "there is no node that is named as in the other lines",
-    }));
+    let why = match has_clock(crate::head(log.text)) {
+        true => {
+            "No messages are drawn. If the log has vector clocks, put its ShiViz expression, with \
+             the groups host, clock and event, on the first line of the file."
+        }
+        false => "The log has no vector clocks, so no messages are drawn.",
+    };
+    recording.remarks.push(why.to_owned());
+    remarks.extend(skipped.remark("there is no node that is named as in the other lines"));
     let run = entries_of(&runs[chosen], &entries, &mut remarks);
     recording.remarks.append(&mut remarks);
     let mut nodes = Nodes::sorted(run.iter().map(|it| (&*it.node, node_names::class(&it.node))))?;
-    let stamps: Vec<&str> = run.iter().map(|entry| &*entry.time).collect();
+    let stamps: Vec<_> = run.iter().map(|entry| (&*entry.time, &*entry.node)).collect();
     for (index, at_us) in times::schedule(&stamps, &mut recording) {
         let node = nodes.place(&run[index].node, Class::Server)?;
-        let text = shortened(&run[index].text, TEXT_BYTES_MAX);
+        // A time that the axis does not show stays in its line.
+        let time = if recording.is_timed { "" } else { &*run[index].time };
+        let text = shortened([time, &run[index].text].join(" ").trim_start(), TEXT_BYTES_MAX);
         recording.events.push(Event { at_us, action: Action::Log { node, text } });
     }
     recording.nodes = nodes.list;
@@ -85,8 +95,11 @@ pub(crate) fn import(text: &str, title: &str, options: &Options) -> Result<Impor
 /// How the lines of a log with this beginning are read, or `None` if it is no log.
 fn line_reader(head: &str) -> Option<ReadLine> {
     let lines = || head.lines().filter(|line| !line.trim().is_empty());
-    let has_clock = |line: &&str| shiviz::has_clock(line) && !line.starts_with("{\"");
-    let clocks = lines().take(SAMPLE_LINES).filter(has_clock).count();
+    let is_clocked = |line: &&str| has_clock(line) && !line.starts_with("{\"");
+    let clocks = lines().take(SAMPLE_LINES).filter(is_clocked).count();
+    if clocks > 0 && has_vector_clocks(head) {
+        return None;
+    }
     let (line_count, is_test) = (lines().count(), lines().any(is_from_go_test));
     let is_enough = |count: usize| {
         count >= if is_test { 1 } else { 2 }
@@ -94,6 +107,11 @@ fn line_reader(head: &str) -> Option<ReadLine> {
             && clocks * 2 <= count.min(SAMPLE_LINES)
     };
     let timed = if has_servers_for_times(head) { 0 } else { nodes_in(head, Line::with_time).len() };
+    // A container that panics prints its stack trace without times, but with its prefix.
+    let prefixed = lines().filter_map(lines::container).count();
+    if timed > 1 && clocks == 0 && 2 * prefixed > line_count {
+        return Some(Line::with_time);
+    }
     if 2 * timed < line_count && !is_other_text(head) {
         let nodes = nodes_in(head, untimed_line);
         // A table of servers lists each of them once, whereas in a log they take turns.
@@ -150,30 +168,6 @@ fn entries_of<'e>(run: &Run<'_>, all: &'e [Entry], remarks: &mut Vec<String>) ->
     foreign.iter().for_each(|entry| left_out.add(entry.line));
     remarks.extend(left_out.remark(&format!("the server is not among the {servers} of this test")));
     own
-}
-
-fn usual_entries(
-    log: Part<'_>,
-    skipped: &mut LeftOut,
-    remarks: &mut Vec<String>,
-) -> Result<Vec<Entry>, String> {
-    let read = line_reader(crate::head(log.text)).unwrap_or(Line::with_time);
-    let (naming, mut entries) = (Naming::of(log.text.lines().filter_map(read)), Vec::new());
-    for (line, written) in (log.line..).zip(log.text.lines()) {
-        match read(written).and_then(|it| Some((naming.node(&it)?, it))) {
-            Some(((node, number), Line { time, text, .. })) => {
-                push(&mut entries, Entry { line, time, node, number, text })?;
-            }
-            None if written.trim().is_empty() => {}
-            None => skipped.add(line),
-        }
-    }
-    let first = entries.first().ok_or(
-        "this log names its nodes in no consistent way; put an expression such as \
-         (?<time>\\S+) (?<host>\\S+) (?<event>.*) on its first line",
-    )?;
-    remarks.extend(naming.remark(&first.node));
-    Ok(entries)
 }
 
 fn matched_entries(

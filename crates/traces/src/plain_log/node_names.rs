@@ -74,8 +74,8 @@ impl Naming {
             Self::Labels(_) | Self::Field(_) => return None,
         };
         Some(format!(
-            "Names such as “{}” are taken for nodes. If they are something else, give an \
-             expression with the group (?<host>…).",
+            "Names such as “{}” are taken for nodes. If they are something else, put an \
+             expression with the group (?<host>…) on the first line of the file.",
             excerpt(example)
         ))
     }

@@ -48,7 +48,7 @@ pub(super) fn split<'t>(
 ) -> Vec<Run<'t>> {
     // Where headings end in dots, other lines that begin with “Test” are a student's own.
     let needs_dots = log.text.lines().any(|line| heading(line.trim(), true).is_some());
-    let (mut splitter, mut next) = (Splitter::default(), 0);
+    let (mut splitter, mut next, mut last_time) = (Splitter::default(), 0, "");
     for (number, line) in (log.line..).zip(log.text.lines()) {
         match delimiter {
             Some(delimiter) if delimiter.is_match(line) => splitter.cut(next),
@@ -58,9 +58,12 @@ pub(super) fn split<'t>(
         while let Some(entry) = entries.get(next).filter(|entry| entry.line <= number) {
             // If the node is new, the files of several nodes were joined, which make one run.
             let is_known = !splitter.nodes.insert(&entry.node);
-            if is_known && delimiter.is_none() && starts_again(&entries[next - 1], entry) {
+            if is_known && delimiter.is_none() && starts_again(last_time, &entry.time) {
                 splitter.cut(next);
                 splitter.nodes.insert(&entry.node);
+            }
+            if !entry.time.is_empty() {
+                last_time = &entry.time;
             }
             next += 1;
         }
@@ -153,7 +156,7 @@ fn heading(line: &str, needs_dots: bool) -> Option<&str> {
 
 /// Whether a clock that counts from the start of the program has started again. Threads print
 /// slightly out of order, so a small step back is no new start.
-fn starts_again(previous: &Entry, entry: &Entry) -> bool {
-    let times = previous.time.parse::<f64>().ok().zip(entry.time.parse::<f64>().ok());
+fn starts_again(previous: &str, time: &str) -> bool {
+    let times = previous.parse::<f64>().ok().zip(time.parse::<f64>().ok());
     times.is_some_and(|(previous, time)| time < previous / 2.0 - 5.0)
 }

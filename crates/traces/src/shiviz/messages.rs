@@ -5,12 +5,11 @@
 
 use super::entries::{Entries, Entry};
 use super::omissions;
+use faultline_foreign::STEP_US;
 use faultline_foreign::recording::{
     Action, EVENTS_MAX, Event, Recording, TEXT_BYTES_MAX, shortened,
 };
 
-/// The time from an entry to the next one that follows from it.
-const STEP_US: u64 = 10_000;
 /// How many bytes the texts of all messages may have.
 const SENT_BYTES_MAX: u64 = 64 << 20;
 

@@ -1,5 +1,6 @@
 //! Logs with vector clocks, as ShiViz reads and GoVector writes them.
 
+pub(crate) mod clocks;
 mod entries;
 pub(crate) mod expression;
 mod messages;
@@ -33,19 +34,6 @@ pub(crate) fn is_log(head: &str) -> bool {
     head.contains("(?<clock>") || head.lines().any(|line| entries::clock_line(line).is_some())
 }
 
-/// Whether the beginning of a text has something like a vector clock, in any place.
-pub(crate) fn has_clock(head: &str) -> bool {
-    let is_clock = |rest: &str| {
-        let clock = rest.split_once('}').map_or("", |(inside, _)| inside);
-        let is_entry = |entry: &str| {
-            let count = entry.trim().strip_prefix(['"', '\\']).and_then(|it| it.rsplit_once(':'));
-            count.is_some_and(|(_, count)| count.trim().parse::<u64>().is_ok())
-        };
-        clock.split(',').all(is_entry)
-    };
-    head.split('{').skip(1).any(is_clock)
-}
-
 pub(crate) fn import(text: &str, title: &str, options: &Options) -> Result<Imported, String> {
     let (own_expression, own_delimiter, log) = split_header(text);
     let source = options.expression.as_deref().or(own_expression);
@@ -67,7 +55,7 @@ pub(crate) fn import(text: &str, title: &str, options: &Options) -> Result<Impor
             (_, Some((line, host))) => format!("line {line}: {}", entries::no_own_count(host)),
             (Some(source), None) => format!("the expression {} matches no entry", excerpt(source)),
             (None, None) => format!(
-                "{NEEDS_EXPRESSION}, with the groups host, clock and event; put it into the first \
+                "{NEEDS_EXPRESSION}, with the groups host, clock and event; put it on the first \
                  line of the file"
             ),
         });

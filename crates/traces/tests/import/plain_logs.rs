@@ -1,7 +1,7 @@
 //! Logs whose lines name a node, and have no vector clocks.
 
 use super::{assert_remark, entries, error, names, read, with_expression};
-use faultline_traces::{Options, import, recognise};
+use faultline_traces::{NEEDS_EXPRESSION, Options, import, recognise};
 
 pub(super) const LAB: &str = include_str!("samples/lab-debug.log");
 pub(super) const OF_GO: &str = "\
@@ -66,7 +66,7 @@ fn a_log_may_pass_midnight_and_whole_seconds_only_give_an_order() {
     let recording = read("23:59:59 ann: a\n23:59:59 bob: b\n00:00:00 ann: c\n").recording;
     assert_eq!(
         entries(&recording),
-        ["10000 ann: ann: a", "20000 bob: bob: b", "30000 ann: ann: c"]
+        ["10000 ann: 23:59:59 ann: a", "20000 bob: 23:59:59 bob: b", "30000 ann: 00:00:00 ann: c"]
     );
     assert!(!recording.is_timed);
 }
@@ -232,4 +232,58 @@ fn lists_hours_addresses_and_candidates_are_no_nodes() {
         assert_eq!(read(&text).recording.nodes.len(), 3, "{text}");
     }
     assert_eq!(names(&read(&turns("S0 serves\nC% sends")).recording), ["C0", "C1", "C2", "S0"]);
+}
+
+#[test]
+fn a_line_without_a_time_follows_the_line_before_it() {
+    let containers =
+        "ann  | 2027-01-05T10:00:00.100Z leads\nbob  | 2027-01-05T10:00:00.200Z follows\n";
+    let servers = "10:00:00.100 S0 leads\n10:00:00.200 S1 follows\n";
+    let records = "{\"ts\":1.1,\"node\":\"a\",\"msg\":\"leads\"}\n\
+                   {\"ts\":1.2,\"node\":\"b\",\"msg\":\"follows\"}\n";
+    for (log, line, entry) in [
+        (containers, "ann  | panic: index out of range", "ann: panic: index out of range"),
+        (containers, "eve  | cannot start", "eve: cannot start"),
+        (containers, "bob exited with code 2", "bob: bob exited with code 2"),
+        (servers, "S0 gives up", "S0: S0 gives up"),
+        (servers, "panic: nil map", "(program): panic: nil map"),
+        (records, r#"{"node":"a","msg":"dies"}"#, "a: dies"),
+    ] {
+        let recording = read(&format!("{log}{line}\n")).recording;
+        assert_eq!(entries(&recording)[2..], [format!("100004 {entry}")]);
+        assert!(recording.is_timed);
+    }
+    let stack = format!("{containers}{}", "bob  | main.run()\nbob  |\n".repeat(40));
+    assert_eq!(read(&stack).events, 42);
+}
+
+#[test]
+fn a_line_without_a_time_keeps_its_place_when_the_files_of_nodes_are_joined() {
+    let log =
+        "a | 10:00:00.100 leads\na | 10:00:00.900 stops\nb | boots\nb | 10:00:00.200 follows\n";
+    let wanted = ["2 a: leads", "100002 b: boots", "100004 b: follows", "800002 a: stops"];
+    assert_eq!(entries(&read(log).recording), wanted);
+}
+
+#[test]
+fn a_log_with_vector_clocks_in_few_of_its_lines_needs_its_expression() {
+    let log = |form: &str, clocks: [&str; 4]| -> String {
+        let entry = |(host, clock): (&str, &str)| {
+            let state = format!("/\\ active = ({host} :> TRUE)\n").repeat(4);
+            format!("State: <Send>\n/\\ Host = {host}\n{}\n{state}", form.replace('%', clock))
+        };
+        ["n1", "n2", "n1", "n2"].into_iter().zip(clocks).map(entry).collect()
+    };
+    let vectors = [r#"{"n1":1}"#, r#"{"n2":1}"#, r#"{"n1":2}"#, r#"{"n1":2,"n2":2}"#];
+    let quoted = vectors.map(|clock| clock.replace('"', "\\\""));
+    for (text, clock) in [
+        (log("Clock = \"%\"", quoted.each_ref().map(String::as_str)), "Clock = \"(?<clock>.*)\""),
+        (log("vc=% (merged)", vectors), "vc=(?<clock>{.*})"),
+    ] {
+        assert!(error(&text, &Options::default()).starts_with(NEEDS_EXPRESSION), "{text}");
+        let advised = format!("<(?<event>\\w*)>\\n.* = (?<host>.*)\\n{clock}\n{text}");
+        assert_eq!(read(&advised).recording.message_count(), 1);
+    }
+    let matched = [r#"{"n1":1}"#, r#"{"n1":1,"n2":1}"#, r#"{"n1":2,"n2":1}"#, r#"{"n1":2,"n2":2}"#];
+    assert_remark(&read(&log("match=%", matched)).recording, "If the log has vector clocks, put");
 }

@@ -96,6 +96,7 @@ fn class(role: Role) -> &'static str {
         Role::Event(MarkLevel::Leadership) => "leadership",
         Role::Event(MarkLevel::Intervention) => "intervention",
         Role::Event(MarkLevel::Broken) => "violation",
+        Role::Entry => "entries",
         Role::Restart => "restart",
         Role::Now => "now",
         Role::Series => "series",

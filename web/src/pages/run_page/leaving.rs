@@ -5,6 +5,7 @@ use super::screen::Screen;
 use crate::actions::scenario_request::{OpeningStatus, Route, ScenarioRequest, split_at_question};
 use crate::actions::{course_place, handover};
 use crate::base::lab::{Command, Scenario, Session};
+use crate::base::words;
 use crate::browser::history;
 use crate::browser::page_url::{self, ViewOptions};
 use crate::opening::link_writing::fragment_of;
@@ -151,7 +152,11 @@ impl RunPage {
             address,
             entry: history::written_entry(),
             script,
-            name: way_back::name(protocol, &self.title(), self.lab.read(Session::moment).time),
+            name: way_back::name(
+                protocol,
+                &self.title(),
+                &self.lab.read(|it| words::clock_of(it, it.moment().time)),
+            ),
             story_of: if is_story { protocol } else { "" }.to_owned(),
             has_work,
             detour,

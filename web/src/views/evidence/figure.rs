@@ -4,23 +4,25 @@
 use super::Props;
 use crate::base::lab::Time;
 use crate::base::words;
+use faultline_lab::TimeScale;
 use faultline_lab::code::Evidence;
 use faultline_lab::code::evidence::{Call, Edge, LogEntry, Status};
 use yew::prelude::*;
 
-pub(super) fn view(Props { evidence, is_open, visit }: &Props) -> Html {
+pub(super) fn view(props: &Props) -> Html {
+    let Props { evidence, is_open, .. } = props;
     let of_key = |id: &str, key: &str| words::say(id, &[("key", key.into())]);
     let (title, figure) = match evidence {
         Evidence::Cycle { transactions, edges } => {
             let id = if closes(edges) { "page-evidence-cycle" } else { "page-evidence-calls" };
-            (words::plain(id), view_cycle(transactions, edges, visit))
+            (words::plain(id), view_cycle(transactions, edges, props))
         }
         Evidence::Log { key, entries, calls } => {
-            let figure = html! { <>{ view_log(entries) }{ view_history(calls, visit) }</> };
+            let figure = html! { <>{ view_log(entries) }{ view_history(calls, props) }</> };
             (of_key("page-evidence-log", key), figure)
         }
         Evidence::History { key, calls } => {
-            (of_key("page-evidence-register", key), view_history(calls, visit))
+            (of_key("page-evidence-register", key), view_history(calls, props))
         }
         _ => return Html::default(),
     };
@@ -37,7 +39,8 @@ fn closes(edges: &[Edge]) -> bool {
 }
 
 /// The transactions one below the other, with the arrows between them.
-fn view_cycle(transactions: &[Call], edges: &[Edge], visit: &Callback<usize>) -> Html {
+fn view_cycle(transactions: &[Call], edges: &[Edge], props: &Props) -> Html {
+    let Props { visit, time_scale, .. } = props;
     let is_closed = closes(edges) && edges.len() == transactions.len();
     let view_edge = |edge: &Edge| {
         let shape = match () {
@@ -64,7 +67,7 @@ fn view_cycle(transactions: &[Call], edges: &[Edge], visit: &Callback<usize>) ->
                 <button type="button" class={call_classes(call)}
                     onclick={visit.reform(move |_: MouseEvent| place)}>
                     <strong class="name">{ name }</strong>
-                    <span class="who">{ who(call) }</span>
+                    <span class="who">{ who(call, *time_scale) }</span>
                     <span class="reads-and-writes">
                         { for call.text.lines().map(|step| html! { <span>{ step }</span> }) }
                     </span>
@@ -107,7 +110,8 @@ fn view_log(entries: &[LogEntry]) -> Html {
 
 /// A row for each call, with a bar from its beginning to its end. The bars show the order of these
 /// moments and not the time between them, since only the order decides what is allowed.
-fn view_history(calls: &[Call], visit: &Callback<usize>) -> Html {
+fn view_history(calls: &[Call], props: &Props) -> Html {
+    let Props { visit, time_scale, .. } = props;
     let moments: Vec<u64> = calls.iter().flat_map(|it| [it.asked_us, it.ended_us]).collect();
     let percent = |count: usize| count * 100 / moments.len().max(1);
     let row = |(place, call): (usize, &Call)| {
@@ -123,7 +127,7 @@ fn view_history(calls: &[Call], visit: &Callback<usize>) -> Html {
                 <button type="button" class={call_classes(call)}
                     onclick={visit.reform(move |_: MouseEvent| place)}>
                     <span class="what">{ &call.text }</span>
-                    <span class="who">{ who(call) }</span>
+                    <span class="who">{ who(call, *time_scale) }</span>
                     <svg height="8" aria-hidden="true">
                         <rect {x} {width} y="1" height="6" rx="3" />
                     </svg>
@@ -145,7 +149,7 @@ fn call_classes(call: &Call) -> Classes {
 }
 
 /// Which client asked which node, and when that ended.
-fn who(call: &Call) -> String {
+fn who(call: &Call, time_scale: TimeScale) -> String {
     let status = match call.status {
         Status::Ok => "ok",
         Status::Failed => "failed",
@@ -154,7 +158,7 @@ fn who(call: &Call) -> String {
     let arguments = [
         ("client", call.client.as_str().into()),
         ("node", call.node.as_str().into()),
-        ("time", words::clock(Time(call.ended_us)).into()),
+        ("time", words::moment(Time(call.ended_us), time_scale).into()),
         ("status", status.into()),
     ];
     // A history of another tool may not say which node a client has asked.

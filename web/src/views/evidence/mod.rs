@@ -9,6 +9,7 @@ mod figure;
 use crate::base::words;
 use crate::browser::chunk::chunk;
 use crate::browser::mount_page;
+use faultline_lab::TimeScale;
 use faultline_lab::code::Evidence;
 use std::sync::Once;
 use wasm_bindgen_futures::spawn_local;
@@ -18,6 +19,9 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
     pub(crate) evidence: Evidence,
+    /// How the times of its calls are written.
+    #[prop_or_default]
+    pub(crate) time_scale: TimeScale,
     /// Whether it is unfolded at first.
     pub(crate) is_open: bool,
     /// Goes to the end of a call, given its place among the calls of the evidence.

@@ -166,6 +166,7 @@ word-millis = { $number } ms
 word-decimal-mark = .
 word-micros = { $number } µs
 word-seconds = { $number } s
+word-step = step { $number }
 
 lab-much-waits = Too many commands are already waiting.
 lab-no-story = Your own run
@@ -209,6 +210,7 @@ lab-left-out = { $count } earlier events are left out.
 lab-not-until = Not until { $seconds } s.
 until-decision = something is decided
 lab-no-mark = No milestone until { $seconds } s.
+lab-no-mark-step = No milestone until step { $step }.
 lab-no-such-branch = There is no such branch.
 
 setting-length = length of each run

@@ -12,12 +12,12 @@ mod story;
 pub(super) mod swarm_picture;
 
 use crate::base::scene::{Moment, Scene};
-use crate::lower_views::seconds_text;
+use crate::lower_views::{seconds_text, time_label};
 use crate::picture::{self, Colour, Font, Picture, Rect, Shape, Subject};
 use crate::run::event_text::EventFormatter;
 use crate::run::scene_builder;
 use crate::sources::library;
-use crate::{Error, HeadlessRun, Scenario, Session};
+use crate::{Error, HeadlessRun, Scenario, Session, TimeScale};
 use faultline_kernel::{NodeId, Time};
 use faultline_picture::internal as layout;
 use faultline_sim::EventKind;
@@ -162,9 +162,15 @@ pub fn title(protocol: &str, scenario: &str) -> String {
     }
 }
 
-fn heading(protocol: &str, scenario: &str, time: Time) -> String {
-    let seconds = ("seconds", crate::words::with_decimal_mark(seconds_text(time)).into());
-    super::texts::say("export-heading", &[("title", title(protocol, scenario).into()), seconds])
+fn heading(protocol: &str, scenario: &str, time: Time, scale: TimeScale) -> String {
+    let (id, moment) = match scale.step(time.0) {
+        Some(step) => ("export-heading-step", ("step", step.into())),
+        None => {
+            let seconds = crate::words::with_decimal_mark(seconds_text(time));
+            ("export-heading", ("seconds", seconds.into()))
+        }
+    };
+    super::texts::say(id, &[("title", title(protocol, scenario).into()), moment])
 }
 
 fn witnesses(recording: &HeadlessRun) -> Vec<NodeId> {
@@ -195,5 +201,5 @@ fn last_marked_event(recording: &HeadlessRun) -> Option<String> {
     };
     let event = last(true).or_else(|| last(false))?;
     let row = event_formatter.row(event)?;
-    Some(format!("{} s: {}", crate::words::with_decimal_mark(seconds_text(row.time)), row.text))
+    Some(format!("{}: {}", time_label(row.time, recording.play.time_scale), row.text))
 }

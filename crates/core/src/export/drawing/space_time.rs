@@ -42,17 +42,17 @@ pub(super) fn lay_out(
     let rows = u16::try_from(diagram.rows.len()).unwrap_or(u16::MAX);
     let row_height = if rows <= HIGH_ROWS_MAX { ROW_HEIGHT } else { LOW_ROW_HEIGHT };
     let size = Point::new(WIDTH, FRAME_HEIGHT + row_height * f32::from(rows));
-    Ok(diagram
-        .lay_out_with(&annotations_of_scene(&recording.play, scene, scenario, &diagram), size))
+    let annotations = annotations_of_scene(&recording.play, scene, scenario, &diagram);
+    Ok(diagram.lay_out_sheet(&annotations, size))
 }
 
-/// The time at which the first of the last messages was sent. Routine messages do not count. It is
-/// before the moment, though all messages may have been sent just then.
+/// The time at which the first of the last messages was sent. Routine messages do not count, and
+/// the lines of a recording do. It is before the moment, though all may have been sent just then.
 fn default_start(recording: &HeadlessRun, until: Time) -> Time {
     let log = recording.log();
-    let is_relevant = |record: &&Record| {
-        record.kind() == EventKind::Send
-            && !recording.about.messages[usize::from(record.subkind())].routine
+    let is_relevant = |record: &&Record| match record.kind() {
+        EventKind::Send => !recording.about.messages[usize::from(record.subkind())].routine,
+        kind => kind == EventKind::Note && recording.play.is_recording(),
     };
     let all = (0..log.len()).rev().filter_map(|event| log.get(event));
     let first = all.filter(is_relevant).take(DEFAULT_MESSAGES).last();

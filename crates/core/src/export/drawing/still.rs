@@ -10,7 +10,7 @@ use crate::picture::{self, Picture, Point, Rect};
 use crate::playground::NO_PLAYGROUND;
 use crate::run::node_table::NodeTable;
 use crate::swarm::SwarmSession;
-use crate::{Error, Scenario, Session};
+use crate::{Error, Scenario, Session, TimeScale};
 use faultline_kernel::Time;
 use faultline_picture::internal as layout;
 
@@ -62,7 +62,7 @@ impl Still {
             let table = NodeTable::of(recording.about, &recording.play, COLUMNS_MAX);
             table_of_scene(table, &recording.play, &scene).lay_out(&scene.nodes, WIDTH)
         };
-        let heading = heading(&scenario.protocol, &scenario.title, at);
+        let heading = heading(&scenario.protocol, &scenario.title, at, recording.play.time_scale);
         Ok(Some(Self::new(drawing.into_picture(), heading)))
     }
 
@@ -74,7 +74,7 @@ impl Still {
         let Some((recording, scene)) = play_to(scenario, at)? else { return Ok(None) };
         let violations: Vec<u32> =
             recording.broken(0..scene.moment.events).map(|it| it.event).collect();
-        let heading = heading(&scenario.protocol, &scenario.title, at);
+        let heading = heading(&scenario.protocol, &scenario.title, at, recording.play.time_scale);
         let sentence = last_marked_event(&recording).unwrap_or_default();
         let direction = picture::Direction::of_story(scenario, Some(at));
         let picture = picture::lay_out(&recording.play, &scene, &violations, size, direction);
@@ -90,7 +90,7 @@ impl Still {
         let narration = recording.narration_at_rest().ok_or_else(|| Error::new(NO_PLAYGROUND))?;
         let violations: Vec<u32> =
             recording.broken(0..scene.moment.events).map(|it| it.event).collect();
-        let heading = heading(&scenario.protocol, &scenario.title, at);
+        let heading = heading(&scenario.protocol, &scenario.title, at, recording.play.time_scale);
         let remark = narration.remark_with(&|_| true);
         let direction = picture::Direction::new(scenario);
         let direction = direction.with_reader(None, Some(&remark));
@@ -105,7 +105,12 @@ impl Still {
         Self {
             drawing: session.picture(size),
             captioned: None,
-            heading: heading(session.protocol(), session.title(), session.moment().time),
+            heading: heading(
+                session.protocol(),
+                session.title(),
+                session.moment().time,
+                session.time_scale(),
+            ),
             sentence: session.sentence().map(|row| row.text).unwrap_or_default(),
         }
     }
@@ -116,7 +121,7 @@ impl Still {
         Self {
             drawing: swarm_picture::lay_out(swarm, size),
             captioned: None,
-            heading: heading(swarm.protocol(), swarm.title(), swarm.time()),
+            heading: heading(swarm.protocol(), swarm.title(), swarm.time(), TimeScale::Seconds),
             sentence: swarm.summary(),
         }
     }

@@ -66,8 +66,8 @@ pub(crate) fn of_story(
     let run = reader.shown_run(direction, &[]);
     let lanes = direction.kept_lanes().map_or(scene.nodes.len(), |kept| kept.len());
     let count = DRAWN_EVENTS_MAX.min(DRAWN_AREA_MAX / lanes.max(1));
-    let is_played = direction.was_played_by_hand();
-    let keep = if is_played { Keep::AroundSteps(count) } else { Keep::First(count) };
+    let needs_end = direction.was_played_by_hand() || play.is_recording();
+    let keep = if needs_end { Keep::AroundSteps(count) } else { Keep::First(count) };
     read(&reader, &run, direction, (from, keep), letters)
 }
 
@@ -109,6 +109,7 @@ fn read(
     letters: &[(Time, String)],
 ) -> Sequence {
     let mut past = Past::of(reader.play, run.scene.moment.events);
+    past.is_by_steps = reader.play.is_recording();
     let (whole, usual) = (past.end, SequenceKeys::default());
     let keys = past.pseudocode.map_or(&usual, |code| &code.sequence);
     let traffic = Traffic::of(&past, direction, from, keep);
@@ -145,7 +146,11 @@ fn read(
         sequence.footnotes.extend(premise::broken_rules(reader.play, direction));
     }
     sequence.footnotes.extend(traffic.lacks_routine.then(|| say("why-no-routine", &[])));
-    let cut_short = |end| say("why-cut-short", &[("seconds", words::seconds(end).into())]);
+    let cut_short = |end| {
+        let ids = ["why-cut-short", "why-cut-short-step"];
+        let (id, moment) = words::about_moment(ids, end, reader.play.time_scale);
+        say(id, &[moment])
+    };
     sequence.footnotes.extend(end.map(cut_short));
     sequence
 }

@@ -27,13 +27,17 @@ pub(crate) struct Past<'a> {
     pub(crate) pseudocode: Option<&'static Pseudocode>,
     /// The number of events that have happened.
     pub(crate) end: u32,
+    /// Whether the first event of each step counts as its handler. The timers of a recording leave
+    /// no events, so all that a node does would otherwise be drawn at its last message.
+    pub(super) is_by_steps: bool,
 }
 
 impl<'a> Past<'a> {
     /// A run up to this number of events.
     pub(crate) fn of(play: &'a ScenarioRun, end: u32) -> Self {
         let (about, log) = (play.protocol.about, play.run.log());
-        Self { play, about, log, pseudocode: pseudocode::of(about.id), end: end.min(log.len()) }
+        let (pseudocode, end) = (pseudocode::of(about.id), end.min(log.len()));
+        Self { play, about, log, pseudocode, end, is_by_steps: false }
     }
 
     /// Where an event is in a diagram.
@@ -104,6 +108,9 @@ impl<'a> Past<'a> {
         use EventKind::{Answer, Broken, Note, Saved, Send};
         let record = self.record(event);
         let is_effect = matches!(record.kind(), Note | Send | Answer | Saved | Broken);
+        if is_effect && self.is_by_steps {
+            return self.log.step_begin(event);
+        }
         record.caused_by().filter(|_| is_effect).unwrap_or(event)
     }
 

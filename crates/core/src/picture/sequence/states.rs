@@ -31,6 +31,8 @@ impl Reading<'_> {
                     self.add_lane_bars(sequence, lanes);
                 }
             }
+            // Its nodes never change their roles.
+            _ if self.past.play.is_recording() => {}
             _ if self.keys.state.as_ref().is_some_and(Vec::is_empty) => {}
             _ => self.add_field_bars(sequence),
         }

@@ -21,6 +21,8 @@ const TAG_LETTERS_MAX: usize = 44;
 /// How many new entries of a log are named, and how many notes of one handler.
 const ENTRIES_MAX: usize = 3;
 const NOTES_MAX: usize = 3;
+/// How many lines are drawn that a node of a recording has logged at one moment.
+const LINES_MAX: usize = 50;
 
 pub(super) fn tag(text: String, colour: Colour, look: TagLook) -> Tag {
     Tag::new(shortened(text, TAG_LETTERS_MAX), colour, look)
@@ -42,6 +44,7 @@ impl Reading<'_> {
             let mut arrows = sequence.arrows.iter().filter(|arrow| !arrow.is_reply);
             let arrow = arrows.find(|it| it.end == End::Delivered(at) || Some(it.start) == own);
             let mut tags = self.of_notes(handler, arrow.map(|it| it.colour), [is_told, has_bar]);
+            tags.extend(past.lines_of(handler));
 
             let effects = |kind| {
                 let step = handler..past.log.step_end(handler);
@@ -141,6 +144,15 @@ impl Reading<'_> {
 impl Past<'_> {
     fn tag(&self, event: u32, colour: Colour, look: TagLook) -> Option<Tag> {
         Some(tag(self.short_label(event, false)?, colour, look))
+    }
+
+    /// What the node of a recording logs in a step.
+    fn lines_of(&self, handler: u32) -> Vec<Tag> {
+        let lines = self.play.recorded_lines(handler..self.log.step_end(handler));
+        let mut texts = lines.filter_map(|(event, _)| self.play.brief(event));
+        let mut shown: Vec<String> = texts.by_ref().take(LINES_MAX).collect();
+        shown.extend(texts.next().map(|_| "…".to_owned()));
+        shown.into_iter().map(|text| Tag::new(text, Colour::Soft, TagLook::Remark)).collect()
     }
 
     pub(crate) fn is_election(&self, note: u32) -> bool {

@@ -114,7 +114,9 @@ impl Traffic {
                 EventKind::Note if record.mark().is_none() => {
                     let kind = past.note_kind(event);
                     let is_plain = kind.is_some_and(|it| it.importance > Importance::Detail);
-                    self.noted.extend(record.caused_by().filter(|_| is_plain));
+                    if is_plain && record.caused_by().is_some() {
+                        self.noted.insert(past.handler(event));
+                    }
                 }
                 EventKind::Note | EventKind::Answer | EventKind::Broken => {
                     self.marked.insert(past.handler(event));

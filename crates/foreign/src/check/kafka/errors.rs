@@ -1,7 +1,8 @@
 //! An error in a log: its sentence, and the part of the log that shows it.
 
 use super::logs::{Entry, Log, Logs, Sighting, offset_of};
-use crate::check::{Check, seconds};
+use crate::TimeScale;
+use crate::check::Check;
 use crate::evidence::{Call, Evidence, LogEntry};
 use crate::message::excerpt;
 use crate::operation::Operation;
@@ -96,19 +97,20 @@ impl<'a> Error<'a> {
 
     pub(super) fn report(&self, check: &mut Check<'_>, logs: &Logs<'_>) {
         let history = check.history;
-        let text = format!("In the log of key {}, {}", excerpt(self.key), self.sentence(history));
+        let sentence = self.sentence(history, check.time_scale);
+        let text = format!("In the log of key {}, {sentence}", excerpt(self.key));
         let contradicts = Some(self.witness).filter(|witness| *witness != self.culprit);
         let evidence = || self.evidence(history, &logs.by_key[self.key]);
         check.blame_showing(self.kind.fault(), self.culprit, contradicts, text, evidence);
     }
 
-    fn sentence(&self, history: &[Operation]) -> String {
+    fn sentence(&self, history: &[Operation], scale: TimeScale) -> String {
         let (culprit, witness) = (&history[self.culprit], &history[self.witness]);
         let (node, client) = (&culprit.node, &culprit.client);
         let (offset, message) = (self.entry.offset, excerpt(&self.entry.message));
         let (other_offset, other_message) = (self.other.offset, excerpt(&self.other.message));
         let verb = if witness.kind() == "send" { "acknowledged" } else { "returned" };
-        let witnessed = format!("{} {verb} at {}", witness.node, seconds(witness.last_us()));
+        let witnessed = format!("{} {verb} at {}", witness.node, scale.words(witness.last_us()));
         match self.kind {
             Kind::InconsistentOffsets => format!(
                 "{node} puts message {message} at offset {offset}, but that is the offset of \

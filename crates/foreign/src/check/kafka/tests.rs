@@ -97,7 +97,10 @@ The log of key k:
   offset 2: message 3
   c1 at n0, 1.000 s to 1.001 s: send message 2 → offset 1
 ✗ c1 at n0, 3.000 s to 3.001 s: poll from offset 0 → offsets 0, 2";
-    assert_eq!(verdict.evidence_of(finding).expect("it has some").to_text(), shown);
+    assert_eq!(
+        verdict.evidence_of(finding).expect("it has some").to_text(crate::TimeScale::Seconds),
+        shown
+    );
 }
 
 #[test]

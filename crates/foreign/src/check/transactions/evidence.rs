@@ -1,6 +1,5 @@
 //! An anomaly as a small graph: its transactions, and a sentence for each edge.
 
-use super::super::seconds;
 use super::history::History;
 use crate::evidence::{Call, Edge, Evidence, ITEMS_MAX};
 use crate::recording::shortened;
@@ -86,8 +85,8 @@ impl Graph<'_> {
                 ("process", format!("The client {client} ran {first} before {second}."))
             }
             _ => {
-                let ended = seconds(history.operation(from).last_us());
-                let began = seconds(history.operation(to).asked_us);
+                let ended = history.time_scale.words(history.operation(from).last_us());
+                let began = history.time_scale.words(history.operation(to).asked_us);
                 let text = match ended == began {
                     true => format!("{first} ended at {ended}, just before {second} began."),
                     false => format!("{first} ended at {ended}, before {second} began at {began}."),
@@ -108,7 +107,7 @@ impl Graph<'_> {
             ));
         }
         let reader = self.name(read.transaction).unwrap_or_else(|| {
-            let time = seconds(history.operation(read.transaction).last_us());
+            let time = history.time_scale.words(history.operation(read.transaction).last_us());
             format!("at {time} a transaction at {}", history.node(read))
         });
         let list = history.values(read);

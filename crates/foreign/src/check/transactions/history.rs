@@ -2,6 +2,7 @@
 
 use super::super::Check;
 use super::steps::StepReader;
+use crate::TimeScale;
 use crate::message::excerpt;
 use crate::operation::{self, Operation};
 use crate::verdict::Fault;
@@ -11,6 +12,7 @@ use std::collections::BTreeMap;
 /// The transactions of a test.
 pub(super) struct History<'a> {
     pub(super) operations: &'a [Operation],
+    pub(super) time_scale: TimeScale,
     pub(super) transactions: Vec<Transaction>,
     /// The place of each transaction among the operations.
     pub(super) places: Vec<usize>,
@@ -26,6 +28,7 @@ impl<'a> History<'a> {
     pub(super) fn read(check: &mut Check<'a>, data_type: DataType) -> Option<Self> {
         let mut history = Self {
             operations: check.history,
+            time_scale: check.time_scale,
             transactions: Vec::with_capacity(check.history.len()),
             places: Vec::with_capacity(check.history.len()),
             steps: StepReader::new(data_type),

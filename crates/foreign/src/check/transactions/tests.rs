@@ -90,7 +90,7 @@ fn a_stale_read_is_shown_as_a_cycle_with_a_sentence_for_each_edge() {
          strict-serializable forbids this."
     );
     assert_eq!(
-        verdict.evidence_of(finding).expect("it has evidence").to_text(),
+        verdict.evidence_of(finding).expect("it has evidence").to_text(crate::TimeScale::Seconds),
         "T1  c0 at n0, 1.000 s to 1.500 s: append 2 to key 0\n\
          T2  c1 at n1, 2.000 s to 2.500 s: read key 0 → [1]\n\
          T1 → T2 (realtime): T1 ended at 1.500 s, before T2 began at 2.000 s.\n\
