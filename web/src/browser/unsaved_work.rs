@@ -16,6 +16,8 @@ pub(crate) enum Unsaved {
     LeftRun = 8,
     /// Answers or solutions that wait for their chunk, and that the storage does not have.
     Results = 16,
+    /// A table of grades that has changed since it was saved.
+    Grades = 64,
 }
 
 /// A frame keeps its host from being left only for these, which an author has typed.

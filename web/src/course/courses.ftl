@@ -51,8 +51,7 @@ page-course-elsewhere =
     this URL refers to a course that is too long to fit in a URL, and that this browser has not
     opened yet. Open its file or its full link
 page-course-unknown =
-    this browser does not know the course of the receipt. Open the course first, or drop its file
-    together with the receipts
+    this browser does not know the course of the receipt. Open the course or drop its file first
 page-course-only-courses = it is a receipt or saved progress, and neither a course nor a scenario
 page-course-damaged = A course that cannot be read
 page-course-damaged-entry = the stored course is damaged, or was written by a later release

@@ -66,8 +66,8 @@ page-roster-no-import = The scores cannot be saved for your platform: { $reason 
 page-grades-other-course =
     This course file was not used, because a student may have handed it in. If it is yours, drop it on
     the course’s overview, and then add the receipts.
-page-grades-several-courses =
-    There are several course files among the receipts. Drop your own file first, and then the receipts.
+page-grades-own-file-first =
+    A course file among the receipts may be a student’s. Drop your own file first, and then the receipts.
 page-roster-choose = Choose a roster…
 page-roster-remove = Remove the roster
 page-roster-refused = “{ $file }” cannot be used as the roster: { $reason }

@@ -24,7 +24,6 @@ use crate::opening::scenario_loading::{LoadOutcome, LoadSwarmPage};
 use crate::playground::reached_goals::load_keeper;
 use faultline_lab::course::{Course, CourseFile, FileKind, Item, Receipt, is_submitted_file};
 use std::cell::Cell;
-use std::collections::BTreeSet;
 use std::rc::Rc;
 use std::sync::Once;
 
@@ -339,17 +338,14 @@ async fn course_of(id: &str) -> Result<Option<OpenCourse>, Problem> {
     }
 }
 
-/// The course for receipts with these course ids. A student may have handed in any of the course
-/// files, so one is used only if there is no other and this browser lacks the teacher's copy.
-async fn course_for(
-    mut ids: Vec<String>,
-    files: &BTreeSet<Vec<u8>>,
-) -> Result<OpenCourse, Problem> {
+/// The course for receipts with these course ids. A course file that has come with them is never
+/// used, because a student may have handed it in, with her own answers and hidden runs.
+async fn course_for(mut ids: Vec<String>, has_file: bool) -> Result<OpenCourse, Problem> {
     ids.sort();
     let mut groups: Vec<&[String]> = ids.chunk_by(String::eq).collect();
     groups.sort_by_key(|group| std::cmp::Reverse(group.len()));
     // A stray receipt for last week's course must not outweigh this week's file.
-    groups.truncate(if files.is_empty() { groups.len() } else { 1 });
+    groups.truncate(if has_file { 1 } else { groups.len() });
     let mut known = None;
     for group in groups {
         known = course_of(&group[0]).await?;
@@ -359,15 +355,14 @@ async fn course_for(
     }
     if let Some(known) = known {
         let open = with_secrets(known).await?;
-        if files.is_empty() || (open.withheld_points() == 0 && teacher::has_tools(&open)) {
+        if !has_file || (open.withheld_points() == 0 && teacher::has_tools(&open)) {
             return Ok(open);
         }
     }
-    if files.len() > 1 {
-        return Err(Problem::Invalid(words::plain("page-grades-several-courses")));
+    if has_file {
+        return Err(Problem::Invalid(words::plain("page-grades-own-file-first")));
     }
-    let file = CourseFile::from_bytes(files.first().ok_or_else(unknown_course)?)?;
-    with_secrets(read(file, false).await?).await
+    Err(unknown_course())
 }
 
 /// Receipts are graded. Of other files the first one opens.
@@ -375,11 +370,11 @@ async fn of_dropped_files() -> Result<Target, Problem> {
     let dropped = course_place::DROPPED.take();
     course_place::DROPPED.set(dropped.clone());
     let files = dropped.as_ref().map(named).unwrap_or_default();
-    let (mut receipts, mut courses, mut has_receipts) = (Vec::new(), BTreeSet::new(), false);
+    let (mut receipts, mut has_file, mut has_receipts) = (Vec::new(), false, false);
     for file in &files {
         let bytes = file.read().await.unwrap_or_default();
         match FileKind::of(&bytes) {
-            FileKind::Course if !is_submitted_file(&file.name) => _ = courses.insert(bytes),
+            FileKind::Course if !is_submitted_file(&file.name) => has_file = true,
             FileKind::Receipt => {
                 has_receipts = true;
                 receipts.extend(Receipt::from_bytes(&bytes).map(|it| it.course_id().to_owned()));
@@ -388,7 +383,7 @@ async fn of_dropped_files() -> Result<Target, Problem> {
         }
     }
     if has_receipts {
-        let open = course_for(receipts, &courses).await?;
+        let open = course_for(receipts, has_file).await?;
         return Ok(Screen::Grades(open, Rc::new(Cell::new(files))).into());
     }
     match files.first() {
