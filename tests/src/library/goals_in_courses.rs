@@ -133,6 +133,8 @@ fn a_run_that_is_too_long_for_a_platform_keeps_its_point_there_but_not_in_a_rece
     }
     let mut whole = noted(&two_leaders());
     assert!(!whole.merge(&cut), "a run that was kept stays");
+    let mut restored = cut.clone();
+    assert!(restored.restore_lost(&whole) && course.standing(&restored).score == 1);
     assert!(cut.merge(&whole) && cut == whole);
 }
 

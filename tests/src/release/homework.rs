@@ -64,7 +64,8 @@ impl Student {
                 let answer = item.variant(&StudentId::new(STUDENTS[0].id)?)?.right_answer();
                 progress.note_answer(item, &item.variant(&id)?, &answer);
             } else if let Some(story) = item.scenario()?.filter(|story| story.script().is_some()) {
-                progress.note(&solved(&story)?.story_result().ok_or("the script has no story")?);
+                let result = solved(&story)?.story_result().ok_or("the script has no story")?;
+                progress.note_in_item(item, &result);
             } else {
                 progress.note_opened(item);
             }

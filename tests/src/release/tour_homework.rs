@@ -3,7 +3,7 @@
 
 use crate::homework::solve;
 use crate::sessions::{execute, go_to, opened};
-use faultline_lab::course::{Course, Item, Mode, Progress, Receipt, StoryResult};
+use faultline_lab::course::{Course, Progress, Receipt, StoryResult};
 use faultline_lab::tour::Tour;
 use faultline_lab::{Command, Tempo, script};
 use std::error::Error;
@@ -46,8 +46,9 @@ pub(crate) fn write(
 
 impl Student {
     fn work(self, course: &Course) -> Result<Progress, Box<dyn Error>> {
-        let (mut progress, is_graded) = (Progress::default(), course.mode() == Mode::Graded);
-        for part in course.items().iter().filter_map(Item::tour_part) {
+        let mut progress = Progress::default();
+        for item in course.items() {
+            let Some(part) = item.tour_part() else { continue };
             let (tour, all) = (part.tour, part.scripts.len());
             let count = if self == Self::Ann { all } else { all * 2 / 3 };
             for index in part.scripts.clone().take(count) {
@@ -57,7 +58,7 @@ impl Student {
                     let choice = |right| if is_wrong { usize::from(right == 0) } else { right };
                     question.chosen = question.right.map(choice);
                 }
-                progress.note_in_tour(tour, index, &result, is_graded);
+                progress.note_in_tour(tour, index, &result, Some(item));
                 if tour.chapter_of(index + 1) > tour.chapter_of(index) {
                     progress.note_chapter_read(tour, tour.chapter_of(index) + 1);
                 }

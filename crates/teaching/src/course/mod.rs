@@ -11,10 +11,12 @@
 
 mod answer_key;
 mod assignment;
+mod compact;
 mod envelope;
 mod file;
 mod grade;
 mod gradebook;
+mod graded_answers;
 mod gradescope;
 mod item;
 mod mail;
@@ -41,6 +43,7 @@ pub use answer_key::{KEY_EVENTS_MAX, KEY_SWARM_EVENTS_MAX};
 pub use assignment::{
     Assignment, AssignmentCheck, AssignmentSpec, ProgramGrade, RunGrade, RunOutcome, RunSpec,
 };
+pub use compact::COMPACT_CHARS_MAX;
 pub use faultline_core::results::Solution;
 pub use file::{CourseFile, FileKind, ready_courses};
 pub use grade::{Grade, ItemGrade, RECEIPT_EVENTS_MAX, ReceiptFile, TASK_EVENTS_MAX};
@@ -50,7 +53,7 @@ pub use item::{Item, ItemKind};
 pub use mode::Mode;
 pub use problem_answers::ProblemGrade;
 pub use programs::CheckedProgram;
-pub use progress::{COMPACT_CHARS_MAX, Progress};
+pub use progress::Progress;
 pub use receipt::{NAME_CHARS_MAX, Receipt};
 pub use record::SOLUTION_INPUTS_MAX;
 pub use report::{Attempt, ClassReport, Mistake, ReportRow, StudentWork};
@@ -65,9 +68,12 @@ use faultline_core::Error;
 use faultline_core::export_text::plain_line;
 use faultline_core::link;
 use faultline_core::results::{identity, listed_story, outline, recognition, story_result};
+use graded_answers::Homework;
 
 /// The version of the schema of course files; there is no other so far.
 pub const FORMAT: u32 = 1;
+/// How many characters the [id](Course::id) of a course has.
+pub const ID_CHARS: usize = 16;
 /// How many items a course may have.
 pub const ITEMS_MAX: usize = 100;
 /// How many questions and tasks a course may have: so many fit into [`COMPACT_CHARS_MAX`].
@@ -125,13 +131,18 @@ impl Course {
         let id = identity::of_course(&in_order_of_keys(&items));
         items.iter_mut().for_each(|item| item.join_course(&id));
         let (mode, id_hint) = Default::default();
-        Ok(Self { id, title, summary: summary.trim().to_owned(), items, mode, id_hint })
+        let summary = summary.trim().to_owned();
+        // The items may come from a graded course.
+        Ok(Self { id, title, summary, items, mode, id_hint }.with_mode(mode))
     }
 
     /// The same course in another mode. It keeps its [id](Self::id).
     #[must_use]
-    pub fn with_mode(self, mode: Mode) -> Self {
-        Self { mode, ..self }
+    pub fn with_mode(mut self, mode: Mode) -> Self {
+        self.mode = mode;
+        let homework = Homework::of(&self);
+        self.items.iter_mut().for_each(|item| item.homework.clone_from(&homework));
+        self
     }
 
     /// What it tells students about their answers.
@@ -202,6 +213,10 @@ impl Course {
     #[must_use]
     pub fn points(&self) -> usize {
         self.items.iter().map(Item::points).sum()
+    }
+
+    fn record_keys(&self) -> impl Iterator<Item = &str> {
+        self.items.iter().flat_map(Item::record_keys)
     }
 }
 

@@ -1,5 +1,5 @@
 //! Whether a course gives feedback. The mode is not part of its digest, so graded homework and the
-//! link to its solutions share their progress and their receipts.
+//! link to its solutions share their answers and their receipts.
 
 use faultline_core::Error;
 use faultline_core::internal::is_same_name;

@@ -3,6 +3,7 @@
 //! An answer is kept under the course and the id for which it was given. A student who corrects a
 //! mistyped id therefore gets new problems, and one who changes it back gets no second attempt.
 
+use super::graded_answers::split_graded_key;
 use super::outline::{of_text, short};
 use super::record::{Origin, Record};
 use super::{Course, Grade, Item, ItemGrade, ItemStanding, Progress, StudentId};
@@ -19,6 +20,9 @@ pub(super) struct ProblemAnswer {
     /// What the student's page found. It earns no point in grading.
     #[serde(default)]
     right: bool,
+    /// Whether it was given in practice, so that it does not count if the course becomes graded.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(super) practice: bool,
 }
 
 /// A student's answer to a problem beside the right one, both as people write them.
@@ -34,7 +38,7 @@ pub struct ProblemGrade {
 }
 
 /// This is the same for all items of a course, so it takes little space once it is compressed.
-fn variant_key(course: &str, student: &StudentId) -> String {
+pub(super) fn variant_key(course: &str, student: &StudentId) -> String {
     short(&[of_text(course), of_text(&student.canonical())])
 }
 
@@ -47,18 +51,28 @@ impl Progress {
 
     /// Sets the id that the student has entered for a course, and returns whether it has changed.
     pub fn set_student(&mut self, course: &Course, id: StudentId) -> bool {
-        self.students.insert(course.id().to_owned(), id.clone()) != Some(id)
+        let claim_answers = |progress: &mut Self| {
+            for key in course.record_keys().filter(|_| !course.mode().is_practice()) {
+                progress.claim_answers(course.id(), key);
+            }
+        };
+        claim_answers(self);
+        let before = self.students.insert(course.id().to_owned(), id.clone());
+        claim_answers(self);
+        before != Some(id)
     }
 
     /// An id for which `other` has answers, although the student has a different id in that course.
     /// After a merge those answers are kept, but do not count.
     #[must_use]
     pub fn other_student<'a>(&self, other: &'a Self) -> Option<&'a StudentId> {
-        let answered: BTreeSet<&String> =
-            other.results.values().flat_map(|record| record.variants.keys()).collect();
+        let graded = other.results.keys().filter_map(|key| split_graded_key(key));
+        let variants = other.results.values().flat_map(|record| record.variants.keys());
+        let answered: BTreeSet<&str> =
+            graded.map(|(_, _, student)| student).chain(variants.map(String::as_str)).collect();
         other.students.iter().find_map(|(course, id)| {
             let key = variant_key(course, id);
-            (self.variant_key(course)? != key && answered.contains(&key)).then_some(id)
+            (self.variant_key(course)? != key && answered.contains(&*key)).then_some(id)
         })
     }
 
@@ -67,10 +81,10 @@ impl Progress {
         self.platform_student = Some(id);
     }
 
-    /// Whether the id comes from a learning platform, so that the student cannot change it.
+    /// The id that comes from a learning platform, which the student cannot change.
     #[must_use]
-    pub fn has_platform_student(&self) -> bool {
-        self.platform_student.is_some()
+    pub fn platform_student(&self) -> Option<&StudentId> {
+        self.platform_student.as_ref()
     }
 
     /// Notes an answer to the student's [variant](Item::variant) of an item, and returns whether it
@@ -79,15 +93,16 @@ impl Progress {
         let key = item.problem.as_ref().and_then(|problem| self.variant_key(&problem.course));
         let Some(key) = key else { return false };
         let mut record = Record::default();
-        let (right, answer) = (variant.is_right(answer), answer.clone());
-        record.variants.insert(key, ProblemAnswer { answer, right });
-        self.add(item.key(), &record, Origin::Reader)
+        let (right, practice) = (variant.is_right(answer), item.homework.is_none());
+        record.variants.insert(key, ProblemAnswer { answer: answer.clone(), right, practice });
+        self.stored_answer(item).is_none()
+            && self.add_answers(Some(item), item.key(), &record, Origin::Reader)
     }
 
     /// The first answer to the student's variant of an item.
     #[must_use]
-    pub fn answer(&self, item: &Item) -> Option<&Answer> {
-        Some(&self.stored_answer(item)?.answer)
+    pub fn answer(&self, item: &Item) -> Option<Answer> {
+        Some(self.stored_answer(item)?.answer)
     }
 
     fn student_in(&self, course: &str) -> Option<&StudentId> {
@@ -98,9 +113,9 @@ impl Progress {
         Some(variant_key(course, self.student_in(course)?))
     }
 
-    fn stored_answer(&self, item: &Item) -> Option<&ProblemAnswer> {
+    fn stored_answer(&self, item: &Item) -> Option<ProblemAnswer> {
         let key = self.variant_key(&item.problem.as_ref()?.course)?;
-        self.results.get(item.key())?.variants.get(&key)
+        self.record_under(item, item.key())?.variants.get(&key).cloned()
     }
 
     pub(super) fn problem_standing(&self, item: &Item) -> ItemStanding {
@@ -123,6 +138,7 @@ impl Progress {
         for record in self.results.values_mut() {
             record.variants.retain(|key, _| Some(key) == own.as_ref());
         }
+        self.results.retain(|_, record| *record != Record::default());
         self
     }
 }

@@ -4,21 +4,20 @@ use super::envelope::{self, Contents, JSON_BYTES_MAX};
 use super::item::goal_key;
 use super::reached_goal::ReachedGoal;
 use super::record::{Origin, Record, StoredProgram, StoredSolution};
-use super::{Course, Item, StoryResult, StudentId};
+use super::{Course, ID_CHARS, Item, StoryResult, StudentId};
 use faultline_core::code::Exercise;
 use faultline_core::internal::read;
 use faultline_core::{Error, Session};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// How many characters [`Course::compact_record`] has at most: what SCORM 1.2 keeps for a student.
-pub const COMPACT_CHARS_MAX: usize = 4_096;
 /// What is left of the JSON for the results, beside the other keys of a receipt.
 const RESULTS_BYTES_MAX: usize = JSON_BYTES_MAX - 4_096;
 /// About how many bytes an intervention takes, to compare a solution with a program.
 pub(super) const INTERVENTION_BYTES: usize = 60;
 
-/// What a student has done, by the [keys](Item::key) of items.
+/// What a student has done, by the [keys](Item::key) of items. Graded answers have keys of their
+/// own, which also name the course and the student.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct Progress {
     pub(super) results: BTreeMap<String, Record>,
@@ -44,13 +43,6 @@ impl Progress {
     /// solved task stays solved.
     pub fn note(&mut self, result: &StoryResult) -> bool {
         let record = Record::of(result);
-        record != Record::default() && self.add(&result.key, &record, Origin::Reader)
-    }
-
-    /// The same in graded homework, whose first answers no course [forgets](Self::forget).
-    pub fn note_graded(&mut self, result: &StoryResult) -> bool {
-        let mut record = Record::of(result);
-        record.graded = !record.answers.is_empty();
         record != Record::default() && self.add(&result.key, &record, Origin::Reader)
     }
 
@@ -90,6 +82,7 @@ impl Progress {
     /// in, or else the newer one.
     pub fn merge(&mut self, other: &Self) -> bool {
         let mut merged = self.clone();
+        merged.claim_answers_before(other);
         for (key, record) in &other.results {
             merged.add(key, record, Origin::Elsewhere);
         }
@@ -111,18 +104,20 @@ impl Progress {
         *own != before
     }
 
-    /// Removes what was done in the items of a course, except first answers in graded homework.
+    /// Removes what was done in the items of a course. Graded answers stay, and only a practice
+    /// course removes answers from practice.
     pub fn forget(&mut self, course: &Course) {
         let is_practice = course.mode().is_practice();
         let own_variant = self.variant_key(course.id());
         for key in course.record_keys() {
-            let Some(Record { mut answers, mut variants, graded, .. }) = self.results.remove(key)
-            else {
+            let Some(Record { mut answers, mut variants, .. }) = self.results.remove(key) else {
                 continue;
             };
-            answers.retain(|_, _| graded || !is_practice);
-            variants.retain(|key, _| Some(key) != own_variant.as_ref() || !is_practice);
-            let kept = Record { answers, variants, graded, ..Record::default() };
+            if is_practice {
+                answers.clear();
+                variants.retain(|key, _| Some(key) != own_variant.as_ref());
+            }
+            let kept = Record { answers, variants, ..Record::default() };
             if kept != Record::default() {
                 self.results.insert(key.to_owned(), kept);
             }
@@ -132,7 +127,7 @@ impl Progress {
     /// The record as a line of text, for a browser's storage or for a file.
     #[must_use]
     pub fn to_text(&self) -> String {
-        self.within_limit().sealed()
+        Contents::Progress.seal(&self.within_limit().to_json(), " ")
     }
 
     /// Reads what [`Self::to_text`] or [`Course::compact_record`] has written, or a receipt; also
@@ -145,9 +140,10 @@ impl Progress {
         let json =
             opened.ok_or_else(|| Error::new("it has neither saved progress nor a receipt"))?.json;
         let mut progress: Self = read(&json)?;
-        if let Some((course, id)) = json["course"].as_str().zip(json["student"].as_str()) {
-            progress.students.insert(course.to_owned(), StudentId::new(id)?);
-        }
+        let course = json["course"].as_str().filter(|id| id.len() <= ID_CHARS);
+        let id = course.and(json["student"].as_str()).map(StudentId::new).transpose()?;
+        progress.file_marked_answers(course, id.as_ref());
+        progress.students.extend(course.map(str::to_owned).zip(id));
         Ok(progress)
     }
 
@@ -163,17 +159,20 @@ impl Progress {
         serde_json::to_string(self).expect("a record can be written as JSON")
     }
 
-    fn sealed(&self) -> String {
-        Contents::Progress.seal(&self.to_json(), " ")
-    }
-
-    /// What was done in the items of a course.
-    pub(super) fn within(&self, course: &Course) -> Self {
+    /// What was done in the items of a course, in any mode and under any id.
+    #[must_use]
+    pub fn within(&self, course: &Course) -> Self {
         let mut part = self.clone();
-        part.results.retain(|key, _| course.record_keys().any(|own| own == key));
+        part.results.retain(|key, _| course.has_record(key));
         part.students.retain(|id, _| id == course.id());
         part.drop_other_programs();
         part
+    }
+
+    /// What counts of that for the student, under the keys of the items.
+    pub(super) fn handed_in(&self, course: &Course) -> Self {
+        let results = course.items().iter().flat_map(|item| self.records_of(item)).collect();
+        Self { results, ..self.clone() }.within(course).without_other_variants(course)
     }
 
     pub(super) fn within_limit(&self) -> Self {
@@ -181,7 +180,7 @@ impl Progress {
     }
 
     /// Drops the longest solutions and programs until the record fits, or has no more.
-    fn shrunk(mut self, fits: &dyn Fn(&Self) -> bool) -> Self {
+    pub(super) fn shrunk(mut self, fits: &dyn Fn(&Self) -> bool) -> Self {
         if fits(&self) {
             return self;
         }
@@ -213,45 +212,5 @@ impl Progress {
         let all = self.results.values_mut().flat_map(|it| it.solutions.values_mut());
         let longest = all.max_by_key(|solution| solution.len());
         longest.is_some_and(|solution: &mut StoredSolution| std::mem::take(solution).len() > 0)
-    }
-}
-
-impl Course {
-    fn record_keys(&self) -> impl Iterator<Item = &str> {
-        self.items.iter().flat_map(Item::record_keys)
-    }
-
-    /// Whether a [compact record](Self::compact_record) has all that a receipt needs.
-    #[must_use]
-    pub fn fits_compact_record(&self, progress: &Progress) -> bool {
-        let Ok(kept) = Progress::from_text(&self.compact_record(progress)) else { return false };
-        let needed = progress.within(self).without_other_variants(self);
-        needed.results.keys().all(|key| kept.results.contains_key(key))
-            && self.items.iter().all(|item| kept.standing(item).lost == 0)
-    }
-
-    /// What was done in this course, in at most [`COMPACT_CHARS_MAX`] characters of ASCII. If that
-    /// is too little, work on other editions of its stories goes, and then the longest solutions
-    /// are [lost](super::ItemStanding::lost).
-    #[must_use]
-    pub fn compact_record(&self, progress: &Progress) -> String {
-        let mut part = progress.within(self).within_limit();
-        let whole = part.sealed();
-        if whole.len() <= COMPACT_CHARS_MAX {
-            return whole;
-        }
-        part = part.without_other_variants(self);
-        for item in &self.items {
-            for key in item.record_keys() {
-                part.results.get_mut(key).into_iter().for_each(|it| it.keep_only(item.outline()));
-            }
-        }
-        let fits = |it: &Progress| it.sealed().len() <= COMPACT_CHARS_MAX;
-        part = part.shrunk(&fits);
-        // The limits of a course leave space for all that a reader can do, but not for any numbers.
-        while !fits(&part) {
-            part.results.pop_last();
-        }
-        part.sealed()
     }
 }

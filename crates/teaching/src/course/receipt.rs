@@ -47,7 +47,7 @@ impl Receipt {
             name: checked_name(name)?,
             student: progress.student(course).filter(|_| course.has_problems()).cloned(),
             release: RELEASE.to_owned(),
-            results: progress.within(course).without_other_variants(course).within_limit().results,
+            results: progress.handed_in(course).within_limit().results,
         })
     }
 

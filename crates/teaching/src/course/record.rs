@@ -37,7 +37,8 @@ pub(super) struct Record {
     /// The first answers to a problem, by a digest of the course and the student's id.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub(super) variants: BTreeMap<String, ProblemAnswer>,
-    /// Whether its answers were given in graded homework. No other course forgets them then.
+    /// Whether its answers were given in graded homework. Only texts have this mark, because
+    /// [`super::graded_answers`] files such answers apart when they are read.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub(super) graded: bool,
     /// Where the reader is in a tour or a chapter.
@@ -182,11 +183,14 @@ pub(super) enum Origin {
     Elsewhere,
 }
 
+fn outline_of(result: &StoryResult) -> Outline {
+    Outline::of_library(&result.key).unwrap_or_else(|| result.identity.outline.clone())
+}
+
 impl Record {
     pub(super) fn of(result: &StoryResult) -> Self {
         let (identity, mut record) = (&result.identity, Self::default());
-        let Outline { questions, tasks } =
-            Outline::of_library(&result.key).unwrap_or_else(|| identity.outline.clone());
+        let Outline { questions, tasks } = outline_of(result);
         let version = identity.version;
         for ((id, numbers), question) in
             questions.into_iter().zip(&identity.numbers).zip(&result.questions)
@@ -206,6 +210,15 @@ impl Record {
             }
         }
         Self { ended: result.ended, ..record }
+    }
+
+    /// For each question of a story, the index of the answer that this record has for it.
+    pub(super) fn answers_to(&self, result: &StoryResult) -> Vec<Option<usize>> {
+        let index = |(id, numbers): (&String, &Vec<usize>)| {
+            let chosen = self.answers.get(id)?.chosen;
+            numbers.iter().position(|number| *number == chosen)
+        };
+        outline_of(result).questions.iter().zip(&result.identity.numbers).map(index).collect()
     }
 
     /// Adds what another record has. A first answer stays unless a newer run has decided its

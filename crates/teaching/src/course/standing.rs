@@ -91,7 +91,8 @@ impl Progress {
             return self.problem_standing(item);
         }
         let (questions, tasks) = (item.questions(), item.tasks());
-        let Some(record) = item.record_in(&self.results) else {
+        let records = self.records_of(item);
+        let Some(record) = item.record_in(&records) else {
             return ItemStanding { questions, tasks, ..ItemStanding::default() };
         };
         let outline = item.outline();

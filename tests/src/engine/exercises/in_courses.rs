@@ -116,6 +116,8 @@ fn a_program_that_a_platform_cannot_hold_is_lost_but_keeps_its_point() {
     assert_eq!(standing.with_lost_solutions(), (2, 2));
     let Grade { score, failed, unmatched, .. } = grade(&kept);
     assert_eq!((score, failed, unmatched), (1, 0, 1));
+    let mut restored = kept.clone();
+    assert!(restored.restore_lost(&whole) && restored == whole);
     assert!(kept.merge(&whole) && kept == whole);
 }
 

@@ -1,7 +1,7 @@
 //! Graded mode, and problems of which each student gets a different variant.
 
-use super::{STORY, answered, read, solve, story_from};
-use crate::library::receipts::{course_of, grade, receipt};
+use super::read;
+use crate::library::receipts::{grade, receipt};
 use faultline_lab::course::{
     COMPACT_CHARS_MAX, Course, ITEMS_MAX, Item, Mode, Progress, StudentId,
 };
@@ -17,7 +17,7 @@ pub(super) fn homework() -> Course {
     read(HOMEWORK).expect("it is sound")
 }
 
-fn id(text: &str) -> StudentId {
+pub(super) fn id(text: &str) -> StudentId {
     StudentId::new(text).expect("it is an id")
 }
 
@@ -109,22 +109,7 @@ fn neither_another_id_nor_starting_again_gives_a_second_attempt() {
     let graded = grade(&course, &receipt(&course, "Ann", &progress));
     assert_eq!((graded.score, &graded.items[0].answers), (1, &vec![Some(false)]));
     progress.forget(&course.clone().with_mode(Mode::Practice));
-    assert_eq!(course.standing(&progress).done, 0);
-}
-
-#[test]
-fn no_course_forgets_the_graded_answers_of_a_story() {
-    let story = story_from(STORY);
-    let (practice, mut session) = (course_of(&story), answered(&story, 0));
-    solve(&mut session);
-    for course in [practice.clone().with_mode(Mode::Graded), practice] {
-        let mut progress = Progress::default();
-        progress.note_graded(&session.story_result().expect("it has a story"));
-        progress.forget(&course);
-        progress.note(&answered(&story, 1).story_result().expect("it has a story"));
-        let standing = course.standing(&progress).items[0];
-        assert_eq!((standing.answered, standing.right, standing.solved), (1, 0, 0));
-    }
+    assert_eq!(course.standing(&progress).done, 2);
 }
 
 #[test]

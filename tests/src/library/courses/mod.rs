@@ -3,6 +3,7 @@
 mod corrected_goals;
 mod editions;
 mod files;
+mod graded_answers;
 mod grading;
 mod homework;
 mod mail;

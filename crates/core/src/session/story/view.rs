@@ -54,6 +54,8 @@ pub struct StepView {
 /// A question.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct QuestionView {
+    /// The index of its step.
+    pub step: usize,
     /// The question.
     pub text: String,
     /// The answers on offer.
@@ -153,6 +155,7 @@ impl StoryProgress {
         });
         let reasons = [translated(&question.because), mistake.as_deref().unwrap_or_default()];
         QuestionView {
+            step: place,
             text: translated(&question.text).to_owned(),
             answers: question.answers.iter().map(|it| question.shown(it).to_owned()).collect(),
             chosen,

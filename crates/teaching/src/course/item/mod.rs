@@ -4,6 +4,7 @@
 mod links;
 
 use super::assignment::Assignment;
+use super::graded_answers::Homework;
 use super::identity::{self, StoryIdentity};
 use super::listed_story::listed_stories;
 use super::outline::Outline;
@@ -37,6 +38,7 @@ pub struct Item {
     short_link: Option<String>,
     pub(super) problem: Option<ProblemItem>,
     pub(super) tour: Option<Box<TourPart>>,
+    pub(super) homework: Option<Homework>,
 }
 
 /// What an item is.
@@ -165,8 +167,20 @@ impl Item {
 
     pub(super) fn new(kind: ItemKind, key: String, title: &str) -> Self {
         let (title, note) = (title.to_owned(), String::new());
-        let (outline, assignment, own, short_link, problem, tour) = Default::default();
-        Self { kind, key, title, note, outline, assignment, own, short_link, problem, tour }
+        let (outline, assignment, own, short_link, problem, tour, homework) = Default::default();
+        Self {
+            kind,
+            key,
+            title,
+            note,
+            outline,
+            assignment,
+            own,
+            short_link,
+            problem,
+            tour,
+            homework,
+        }
     }
 
     /// The same item with a remark of the lecturer.

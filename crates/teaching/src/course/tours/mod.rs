@@ -6,7 +6,7 @@
 mod digests;
 mod work;
 
-pub(super) use work::Place;
+pub(super) use work::{Place, in_chapter};
 
 use super::identity::StoryIdentity;
 use super::outline::Outline;

@@ -22,6 +22,19 @@ fn find(chapters: &[Arc<Chapter>], script: usize) -> Option<(&Chapter, &Script)>
     Some((chapter, &chapter.scripts[script - chapter.range.start]))
 }
 
+/// The result of a script under its chapter's key and digests; `None` if it is of another story.
+pub(in crate::course) fn in_chapter(
+    tour: Tour,
+    script: usize,
+    result: &StoryResult,
+) -> Option<StoryResult> {
+    let chapters = chapters_of(tour);
+    let (chapter, script) = find(&chapters, script)?;
+    let mut result = result.clone();
+    (result.key, result.identity) = (chapter.key.clone(), script.identify(result.identity)?);
+    Some(result)
+}
+
 fn work_in(Script { outline, .. }: &Script, record: &Record) -> (Vec<bool>, Vec<bool>) {
     let is_solved = |id: &String| record.solutions.get(id).is_some_and(|it| it.len() > 0);
     let answered = outline.questions.iter().map(|id| record.answers.contains_key(id));
@@ -48,27 +61,22 @@ impl Item {
 /// Scripts are given by their indices in the tour. Each `note` returns whether it was new.
 #[doc(hidden)]
 impl Progress {
-    /// Adds the answers and solutions of a script, as [`Self::note`] does for a story.
+    /// Adds the answers and solutions of a script, as [`Self::note_in_item`] does for a story.
+    /// Outside a course there is no item.
     pub fn note_in_tour(
         &mut self,
         tour: Tour,
         script: usize,
         result: &StoryResult,
-        is_graded: bool,
+        item: Option<&Item>,
     ) -> bool {
-        let chapters = chapters_of(tour);
-        let Some((chapter, script)) = find(&chapters, script) else { return false };
-        let Some(identity) = script.identify(result.identity.clone()) else { return false };
-        let mut result = result.clone();
-        (result.key, result.identity) = (chapter.key.clone(), identity);
+        let Some(result) = in_chapter(tour, script, result) else { return false };
         let Record { answers, solutions, .. } = Record::of(&result);
-        let graded = is_graded && !answers.is_empty();
-        let mut add = |record: Record, origin| {
-            record != Record::default() && self.add(&chapter.key, &record, origin)
-        };
+        let answers = Record { answers, ..Record::default() };
+        let solved = Record { solutions, ..Record::default() };
         // A slider plays the script with another setting, which must not decide a question anew.
-        add(Record { answers, graded, ..Record::default() }, Origin::Elsewhere)
-            | add(Record { solutions, ..Record::default() }, Origin::Reader)
+        self.add_answers(item, &result.key, &answers, Origin::Elsewhere)
+            | (solved != Record::default() && self.add(&result.key, &solved, Origin::Reader))
     }
 
     /// Notes that the chapter with this number, from 1, was read to its end.
@@ -108,20 +116,35 @@ impl Progress {
         Some(script.map_or((chapter.range.start, 0), |it| (it.index, usize::from(*step))))
     }
 
-    /// Whether each question of a script was answered, and whether each task has its solution.
+    /// Whether each question of a script in an item's tour was answered, and whether each task has
+    /// its solution.
     #[must_use]
-    pub fn script_work(&self, tour: Tour, script: usize) -> (Vec<bool>, Vec<bool>) {
-        let (chapters, untouched) = (chapters_of(tour), Record::default());
+    pub fn script_work(&self, item: &Item, script: usize) -> (Vec<bool>, Vec<bool>) {
+        let chapters = item.tour_part().map(|part| chapters_of(part.tour)).unwrap_or_default();
         find(&chapters, script).map_or_else(Default::default, |(chapter, script)| {
-            work_in(script, self.results.get(&chapter.key).unwrap_or(&untouched))
+            work_in(script, &self.record_under(item, &chapter.key).unwrap_or_default())
         })
+    }
+
+    /// Whether each chapter of an item's tour is done, with the answers that count in its course.
+    #[must_use]
+    pub fn chapters_done(&self, item: &Item) -> Vec<bool> {
+        let Some(part) = item.tour_part() else { return Vec::new() };
+        let is_done = |chapter: &Arc<Chapter>| {
+            Item::of_tour(part.tour, Some(chapter.number)).is_ok_and(|mut chapter| {
+                chapter.homework.clone_from(&item.homework);
+                self.standing(&chapter).is_done
+            })
+        };
+        chapters_of(part.tour).iter().map(is_done).collect()
     }
 
     /// The first script of a tour or a chapter that still has a question to answer or a task to
     /// solve.
     #[must_use]
     pub fn open_script(&self, item: &Item) -> Option<usize> {
-        let record = item.record_in(&self.results).unwrap_or_default();
+        let records = self.records_of(item);
+        let record = item.record_in(&records).unwrap_or_default();
         let mut scripts = item.tour_part()?.graded().flat_map(|chapter| &chapter.scripts);
         let open = scripts.find(|script| {
             let (answered, solved) = work_in(script, &record);

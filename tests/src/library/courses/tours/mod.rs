@@ -97,10 +97,15 @@ fn perfect_result(tour: Tour, index: usize) -> StoryResult {
 
 /// The progress of such a reader at the recap.
 fn finished(tour: Tour) -> Progress {
+    finished_in(tour, None)
+}
+
+/// The same in an item of a course.
+fn finished_in(tour: Tour, item: Option<&Item>) -> Progress {
     let mut progress = Progress::default();
     for index in 0..tour.scripts.len() {
         let result = perfect_result(tour, index);
-        let is_noted = progress.note_in_tour(tour, index, &result, true);
+        let is_noted = progress.note_in_tour(tour, index, &result, item);
         assert_eq!(is_noted, result.max() > 0, "the points of script {index} of {}", tour.id);
         progress.note_tour_place(tour, index, 0);
         progress.note_chapter_read(tour, tour.chapter_of(index) + 1);

@@ -1,9 +1,9 @@
 //! The real tours, from their first step through a learning platform to a grade.
 
-use super::finished;
+use super::{finished, finished_in};
 use crate::library::courses::read;
 use crate::library::receipts::{grade, receipt};
-use faultline_lab::course::{COMPACT_CHARS_MAX, Course, Gradebook, Item, Progress};
+use faultline_lab::course::{COMPACT_CHARS_MAX, Course, Gradebook, Item, Mode, Progress};
 use faultline_lab::tour::Tour;
 use std::cmp::Reverse;
 use std::sync::LazyLock;
@@ -60,6 +60,12 @@ fn a_receipt_earns_every_point_of_the_five_largest_tours_after_scorm_has_kept_th
     let five = course_of(&items[..5]);
     let graded = grade(&five, &receipt(&five, "Ann", &resumed(&five)));
     assert_eq!((graded.score, graded.done, graded.notes), (five.points(), 5, Vec::new()));
+    let (homework, mut progress) = (five.clone().with_mode(Mode::Graded), ALL_DONE.clone());
+    for item in homework.items() {
+        assert!(progress.merge(&finished_in(item.tour_part().unwrap().tour, Some(item))));
+    }
+    let kept = Progress::from_text(&homework.compact_record(&progress)).unwrap();
+    assert_eq!(grade(&homework, &receipt(&homework, "Ann", &kept)).score, five.points());
     assert!(!five.has_too_many_tours_for_scorm());
     for course in (5..=items.len()).map(|count| course_of(&items[..count])) {
         assert!(course.has_too_many_tours_for_scorm() || course.fits_compact_record(&ALL_DONE));
@@ -77,6 +83,10 @@ fn scorm_keeps_the_points_and_places_of_all_tours_and_says_which_solutions_it_la
         assert_eq!(kept.tour_place(item), ALL_DONE.tour_place(item));
         assert_eq!(kept.open_script(item).is_some(), shown.lost > 0);
     }
+    let (mut restored, mut reset) = (kept.clone(), Progress::default());
+    assert_eq!(restored.restore_lost(&ALL_DONE), shown.score < shown.max);
+    assert_eq!(course.standing(&restored).score, course.points());
+    assert!(!reset.restore_lost(&ALL_DONE) && reset.is_empty());
     kept.merge(&ALL_DONE);
     assert_eq!(course.standing(&kept).score, course.points(), "saved progress brings them back");
 }

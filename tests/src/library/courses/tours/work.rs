@@ -2,7 +2,7 @@
 
 use super::{CHOICE, RECAP, WRITES, course_of, edition, finished, perfect_result, sample};
 use crate::library::receipts::{grade, receipt};
-use faultline_lab::course::{Gradebook, Item, Progress};
+use faultline_lab::course::{Gradebook, Item, Mode, Progress};
 use faultline_lab::tour::Tour;
 
 #[test]
@@ -21,7 +21,31 @@ fn a_tour_and_its_chapters_share_their_work() {
     assert_eq!((shown.score(), shown.has_ended), (2, false));
     assert_eq!([&half, &progress].map(|it| it.open_script(&whole.items()[0])), [Some(2), None]);
     progress.forget(&whole);
-    assert_eq!(progress.script_work(tour, 2), (vec![true], vec![false]), "graded answers stay");
+    assert_eq!(progress.script_work(&whole.items()[0], 2), (vec![false], vec![false]));
+}
+
+#[test]
+fn a_graded_tour_has_answers_of_its_own_and_no_course_forgets_them() {
+    let (tour, practice) = (sample(), course_of(sample(), None));
+    let homework = practice.clone().with_mode(Mode::Graded);
+    let (item, mut progress) = (&homework.items()[0], finished(tour));
+    assert_eq!(progress.chapters_done(&practice.items()[0]), [true, true]);
+    assert_eq!(progress.chapters_done(item), [false, false]);
+    assert_eq!(progress.open_script(item), Some(0));
+    let mut result = perfect_result(tour, 2);
+    assert_eq!(progress.first_answers(item, Some((tour, 2)), &result), Some(vec![None]));
+    result.questions[0].chosen = Some(0);
+    assert!(progress.note_in_tour(tour, 2, &result, Some(item)));
+    assert_eq!(progress.chapters_done(item), [false, true]);
+    let graded = grade(&homework, &receipt(&homework, "Ann", &progress));
+    assert_eq!(graded.items[0].answers, [None, Some(false)]);
+    assert_eq!(practice.standing(&progress).score, 4);
+    progress.forget(&practice);
+    progress.forget(&homework);
+    assert_eq!(progress.script_work(item, 2), (vec![true], vec![false]));
+    assert_eq!(progress.first_answers(item, Some((tour, 2)), &result), Some(vec![Some(0)]));
+    let chapter = course_of(tour, Some(1)).with_mode(Mode::Graded);
+    assert_eq!(progress.first_answers(&chapter.items()[0], Some((tour, 2)), &result), None);
 }
 
 #[test]
@@ -50,7 +74,7 @@ fn forged_work_earns_nothing_and_the_report_opens_its_run() {
         CHOICE.replace("foo is not chosen for", "Q is down for").replace("crash Q R", "crash Q");
     let mut result = perfect_result(edition(&[easier.leak()]), 0);
     (result.questions[0].chosen, result.questions[0].right) = (Some(0), None);
-    progress.note_in_tour(tour, 2, &result, true);
+    progress.note_in_tour(tour, 2, &result, None);
     let course = course_of(tour, None);
     let mut book = Gradebook::new(course.clone()).unwrap();
     book.add("mallory.txt", receipt(&course, "Mallory", &progress).as_bytes());
@@ -70,10 +94,10 @@ fn forged_work_earns_nothing_and_the_report_opens_its_run() {
 fn only_the_first_answer_counts_and_only_in_its_own_script() {
     let (tour, mut progress) = (sample(), Progress::default());
     let mut result = perfect_result(tour, 0);
-    assert!([1, 3, 99].iter().all(|other| !progress.note_in_tour(tour, *other, &result, false)));
+    assert!([1, 3, 99].iter().all(|other| !progress.note_in_tour(tour, *other, &result, None)));
     for (chosen, right) in [(1, 0), (0, 0), (1, 1)] {
         (result.questions[0].chosen, result.questions[0].right) = (Some(chosen), Some(right));
-        progress.note_in_tour(tour, 0, &result, false);
+        progress.note_in_tour(tour, 0, &result, None);
         let shown = course_of(tour, None).standing(&progress).items[0];
         assert_eq!((shown.answered, shown.right), (1, 0));
     }
@@ -96,7 +120,7 @@ fn any_stored_answer_earns_the_point_of_a_guess() {
     for script in [0, 2] {
         let mut result = perfect_result(earlier, script);
         result.questions[0].chosen = result.questions[0].right.map(|right| 1 - right);
-        progress.note_in_tour(earlier, script, &result, true);
+        progress.note_in_tour(earlier, script, &result, None);
     }
     let handed_in = receipt(&course_of(earlier, None), "Ann", &progress);
     // The two tasks are solved, and both answers are wrong.
