@@ -111,6 +111,10 @@ async function leave(page) {
 }
 
 /** @param {Page} page */
+const asksBeforeLeaving = (page) => launcher(page).locator("body")
+  .evaluate(() => !dispatchEvent(new Event("beforeunload", { cancelable: true })));
+
+/** @param {Page} page */
 async function earnAPoint(page) {
   await press(page, "Load");
   await press(page, "Earn");
@@ -143,6 +147,7 @@ test("a preview says that it saves nothing, and does not finish the attempt", as
   const preview = await enter("preview");
   await earnAPoint(preview);
   assert.match(await warning(preview).innerText(), /preview, so nothing .* is saved/);
+  assert.equal(await asksBeforeLeaving(preview), false);
   await leave(preview);
   assert.deepEqual(server.tracks, { [STATUS]: "browsed" });
   await earnAPoint(await enter());
@@ -155,6 +160,7 @@ test("a finished attempt stays as it is, and says that new work is not saved", a
   const page = await enter();
   await earnAPoint(page);
   assert.match(await warning(page).innerText(), /for review, so nothing .* is saved/);
+  assert.equal(await asksBeforeLeaving(page), true);
   await leave(page);
   assert.deepEqual(server.tracks, finished);
 });
@@ -166,10 +172,12 @@ test("work that was done without a network is saved when the network is back", a
   await context.setOffline(true);
   await press(page, "Earn");
   assert.match(await warning(page).innerText(), /has not saved your progress/);
+  assert.equal(await asksBeforeLeaving(page), true);
   await context.setOffline(false);
   await warning(page).filter({ hasText: "has not saved" }).waitFor({ state: "detached" });
   const stored = [RECORD, SCORE, STATUS].map((name) => server.tracks[name]);
   assert.deepEqual(stored, ["earned 2", "100", "completed"]);
+  assert.equal(await asksBeforeLeaving(page), false);
 });
 
 test("work that the server has refused is sent again when the student leaves", async (t) => {
@@ -217,7 +225,8 @@ test("an earlier tab does not overwrite the work of a later one", async (t) => {
   await tell(earlier, { record: "earned 0 step 1", moved: true });
   await earnAPoint(await enter());
   await warning(earlier).filter({ hasText: "another tab" }).waitFor();
-  await press(earlier, "Load");
+  assert.ok(await launcher(earlier).locator("iframe").isHidden(), "it takes no more answers");
+  await tell(earlier, { record: "earned 0 wrong" });
   await leave(earlier);
   assert.deepEqual([server.tracks[RECORD], server.tracks[SCORE]], ["earned 1", "50"]);
 });

@@ -27,8 +27,8 @@ import { FIRST_HEIGHT, setStyles } from "./styles.js";
  * @property {StepViewer | null} viewer the pictures that `faultline figures` has drawn
  */
 
-const SANDBOX =
-  "allow-scripts allow-same-origin allow-downloads allow-popups allow-popups-to-escape-sandbox";
+const SANDBOX = "allow-scripts allow-same-origin allow-downloads allow-modals allow-popups "
+  + "allow-popups-to-escape-sandbox";
 /** So long after the frame has loaded the fallback is shown, until the frame answers after all. */
 const SILENCE_MS_MAX = 20_000;
 /** The strip for paper is drawn this long after a figure has started. */

@@ -2,6 +2,7 @@
 //! its address, and leads on to what follows it.
 
 use super::user_actions::{Dialog, UserAction};
+use crate::base::lab::QuestionView;
 use crate::browser::page_url::ViewOptions;
 use js_sys::Array;
 use std::any::Any;
@@ -32,8 +33,8 @@ pub(crate) struct CoursePlace {
     pub(crate) fragment: String,
     /// The link and the title of what follows an item.
     pub(crate) next: Option<[String; 2]>,
-    /// Whether it is a student's view of graded homework.
-    pub(crate) is_graded: bool,
+    /// In a student's view of graded homework: what is said about a question in place of a verdict.
+    pub(crate) graded_remark: Option<fn(&QuestionView) -> String>,
     /// What it shows. The type is in the chunk of courses, and so is the code that drops it.
     pub(crate) screen: Box<dyn Any>,
     /// Its item, for the same reason without its type; `()` on a page about courses.
@@ -80,7 +81,12 @@ pub(crate) fn next() -> Option<[String; 2]> {
 /// Whether graded homework is open, or the reader has only followed a link out of it. The page then
 /// shows no right answers.
 pub(crate) fn is_graded() -> bool {
-    open().or_else(|| LAST.with_borrow(Clone::clone)).is_some_and(|place| place.is_graded)
+    graded_remark().is_some()
+}
+
+/// See [`CoursePlace::graded_remark`]. It also applies after a link out of the homework.
+pub(crate) fn graded_remark() -> Option<fn(&QuestionView) -> String> {
+    open().or_else(|| LAST.with_borrow(Clone::clone))?.graded_remark
 }
 
 /// Whether the page leads to the tab *Ask*, which could answer a question of graded homework.

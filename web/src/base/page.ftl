@@ -37,6 +37,7 @@ page-not-loaded =
     run is unchanged.
 page-try-again = Try again
 page-reload = Reload
+page-stored-until-quit = This browser deletes your work here when you quit it. Save a copy first.
 page-reload-loses-work = Your latest work is not saved yet, and you will lose it if you reload now.
 page-scenario = This scenario
 page-loading-part = Loading…

@@ -1,10 +1,72 @@
 //! What the browser remembers for the user. A sandboxed frame has no storage, so all of it is
 //! optional.
+//!
+//! Several students of a learning platform may share a browser. Once a host has named its student,
+//! all work is stored under keys of that student. Preferences stay those of the browser.
 
 use crate::browser::{page_url, persistence};
 use faultline_lab::DraftStorage;
-use std::sync::LazyLock;
-use web_sys::Storage;
+use std::cell::RefCell;
+use wasm_bindgen::JsValue;
+
+/// Whose work the page stores.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) enum Owner {
+    /// The user of this browser.
+    Browser,
+    /// The student whom the host knows by this id.
+    Student(String),
+    /// Someone whose work is not stored. The number tells such users apart.
+    Guest(u32),
+}
+
+thread_local! {
+    static OWNER: RefCell<Owner> = RefCell::new(
+        if page_url::view_options().uses_storage { Owner::Browser } else { Owner::Guest(0) },
+    );
+}
+
+/// The part of a storage that belongs to one [`Owner`].
+pub(crate) struct Storage {
+    all: web_sys::Storage,
+    prefix: String,
+}
+
+impl Storage {
+    pub(crate) fn get_item(&self, key: &str) -> Result<Option<String>, JsValue> {
+        self.all.get_item(&[&self.prefix, key].concat())
+    }
+
+    pub(crate) fn set_item(&self, key: &str, text: &str) -> Result<(), JsValue> {
+        self.all.set_item(&[&self.prefix, key].concat(), text)
+    }
+
+    pub(crate) fn remove_item(&self, key: &str) -> Result<(), JsValue> {
+        self.all.remove_item(&[&self.prefix, key].concat())
+    }
+
+    /// The keys that begin with a text, without that text.
+    pub(crate) fn keys_after(&self, start: &str) -> Vec<String> {
+        let start = [&self.prefix, start].concat();
+        let rest = |index| Some(self.all.key(index).ok()??.strip_prefix(&start)?.to_owned());
+        (0..self.all.length().unwrap_or(0)).filter_map(rest).collect()
+    }
+}
+
+/// Whose work the page stores.
+pub(crate) fn owner() -> Owner {
+    OWNER.with_borrow(Clone::clone)
+}
+
+/// From now on the work is that of a host's student. Without an id it is not stored, because the
+/// next student would get it.
+pub(crate) fn change_owner(student: Option<&str>) {
+    OWNER.set(match (student, owner()) {
+        (Some(id), _) if page_url::view_options().uses_storage => Owner::Student(id.to_owned()),
+        (_, Owner::Guest(number)) => Owner::Guest(number + 1),
+        _ => Owner::Guest(0),
+    });
+}
 
 /// A setting that is saved.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -41,12 +103,14 @@ impl StorageKey {
     }
 
     fn storage(self) -> Option<Storage> {
-        let window = web_sys::window()?;
-        let storage = match self {
-            Self::StoryDraft | Self::OpenProgram => window.session_storage(),
-            _ => window.local_storage(),
-        };
-        storage.ok()?
+        match self {
+            Self::Theme | Self::Language | Self::Shortcuts | Self::Depth => {
+                let all = web_sys::window()?.local_storage().ok()??;
+                Some(Storage { all, prefix: String::new() })
+            }
+            Self::VisitedConcepts | Self::StudentName => local_storage(),
+            Self::StoryDraft | Self::OpenProgram => tab_storage(),
+        }
     }
 }
 
@@ -67,20 +131,26 @@ pub(crate) fn remove_setting(what: StorageKey) -> Option<()> {
 
 /// The storage that all tabs share, if the browser and the address allow it.
 pub(crate) fn local_storage() -> Option<Storage> {
-    static IS_USED: LazyLock<bool> = LazyLock::new(|| page_url::view_options().uses_storage);
-    web_sys::window().filter(|_| *IS_USED)?.local_storage().ok()?
+    let prefix = match owner() {
+        Owner::Browser => String::new(),
+        // An id has no line break, so no prefix is the start of another.
+        Owner::Student(id) => ["faultline-student:", &id, "\n"].concat(),
+        Owner::Guest(_) => return None,
+    };
+    Some(Storage { all: web_sys::window()?.local_storage().ok()??, prefix })
 }
 
 /// The storage of this tab, which outlasts a reload, under the same conditions.
 pub(crate) fn tab_storage() -> Option<Storage> {
-    local_storage().and(web_sys::window())?.session_storage().ok()?
+    let Storage { prefix, .. } = local_storage()?;
+    Some(Storage { all: web_sys::window()?.session_storage().ok()??, prefix })
 }
 
 /// Stores work of the user, and asks the browser to keep it; `None` if it cannot be stored.
 pub(crate) fn save_work(key: &str, text: &str) -> Option<()> {
     let storage = local_storage()?;
     storage.set_item(key, text).ok()?;
-    persistence::request(&storage);
+    persistence::request(&storage.all);
     Some(())
 }
 
@@ -94,9 +164,7 @@ impl StoredDrafts {
 
 impl DraftStorage for StoredDrafts {
     fn ids(&self) -> Vec<String> {
-        let Some(storage) = local_storage() else { return Vec::new() };
-        let id = |place| Some(storage.key(place).ok()??.strip_prefix(self.0)?.to_owned());
-        (0..storage.length().unwrap_or(0)).filter_map(id).collect()
+        local_storage().map(|storage| storage.keys_after(self.0)).unwrap_or_default()
     }
 
     fn read(&self, id: &str) -> Option<String> {

@@ -1,10 +1,9 @@
 //! Remembers which stored work was in use when the page crashed. Running that work again unasked
 //! would crash every later visit too, and lock the reader out. Only chunks use it.
 
-use crate::browser::browser_storage::{local_storage, tab_storage};
+use crate::browser::browser_storage::{Storage, local_storage, tab_storage};
 use gloo::events::EventListener;
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
-use web_sys::Storage;
 
 /// The event on the window with which `web/boot.js` reports a panic.
 const PANIC_EVENT: &str = "faultline-panic";

@@ -4,14 +4,14 @@
 //! browser refuses, waits for its turn, and later ones take its place. Meanwhile the page already
 //! reads the fragment that waits, and the tab's storage has it for a reload.
 
-use crate::browser::browser_storage::tab_storage;
+use crate::browser::browser_storage::{Storage, tab_storage};
 use crate::browser::{clock, loader, page_url};
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use js_sys::Reflect;
 use std::cell::{Cell, RefCell};
 use wasm_bindgen::JsValue;
-use web_sys::{History, Storage, Url};
+use web_sys::{History, Url};
 
 /// After a burst, one write follows another at this interval, in milliseconds.
 const INTERVAL_MS: u32 = 600;

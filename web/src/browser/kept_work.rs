@@ -1,13 +1,13 @@
 //! What the user has made, by its key. It is in the storage that all tabs share, or else in this
 //! tab's memory, and then the browser asks before it leaves the page. Only chunks use it.
 
-use crate::browser::browser_storage::{local_storage, save_work};
+use crate::browser::browser_storage::{Owner, local_storage, owner, save_work};
 use crate::browser::unsaved_work::{self, Unsaved};
 use std::cell::RefCell;
 
 thread_local! {
-    /// The entries that the storage has refused, by their keys.
-    static UNSAVED: RefCell<Vec<(String, String)>> = const { RefCell::new(Vec::new()) };
+    /// The entries that the storage has refused, with their owners and their keys.
+    static UNSAVED: RefCell<Vec<(Owner, String, String)>> = const { RefCell::new(Vec::new()) };
 }
 
 /// An id that no tab has used.
@@ -17,18 +17,16 @@ pub(crate) fn new_id() -> String {
 
 /// What follows the prefix in each key that has it.
 pub(crate) fn ids(prefix: &str) -> Vec<String> {
-    let mut keys: Vec<String> =
-        UNSAVED.with_borrow(|all| all.iter().map(|(key, _)| key.clone()).collect());
-    if let Some(storage) = local_storage() {
-        let stored = (0..storage.length().unwrap_or(0)).filter_map(|it| storage.key(it).ok()?);
-        keys.extend(stored.filter(|key| !is_unsaved(key)));
-    }
-    keys.iter().filter_map(|key| key.strip_prefix(prefix)).map(str::to_owned).collect()
+    let unsaved = own_unsaved().into_iter().map(|(key, _)| key);
+    let mut ids = Vec::from_iter(unsaved.filter_map(|key| Some(key.strip_prefix(prefix)?.into())));
+    let stored = local_storage().map(|storage| storage.keys_after(prefix)).unwrap_or_default();
+    ids.extend(stored.into_iter().filter(|id| !is_unsaved(&[prefix, id].concat())));
+    ids
 }
 
 /// The text of an entry.
 pub(crate) fn read(key: &str) -> Option<String> {
-    let unsaved = UNSAVED.with_borrow(|all| all.iter().find(|(known, _)| known == key).cloned());
+    let unsaved = own_unsaved().into_iter().find(|(known, _)| known == key);
     unsaved.map(|(_, text)| text).or_else(|| local_storage()?.get_item(key).ok()?)
 }
 
@@ -40,7 +38,7 @@ pub(crate) fn write(key: &str, text: &str) {
 
 /// Whether an entry is only in this tab.
 pub(crate) fn is_unsaved(key: &str) -> bool {
-    UNSAVED.with_borrow(|all| all.iter().any(|(known, _)| known == key))
+    own_unsaved().iter().any(|(known, _)| known == key)
 }
 
 /// Removes an entry, if the browser allows that.
@@ -49,10 +47,18 @@ pub(crate) fn remove(key: &str) {
     set_unsaved(key, None);
 }
 
+/// The keys and texts in memory, without those of a host's earlier students.
+fn own_unsaved() -> Vec<(String, String)> {
+    UNSAVED.with_borrow(|all| {
+        let own = all.iter().filter(|(known, ..)| *known == owner());
+        own.map(|(_, key, text)| (key.clone(), text.clone())).collect()
+    })
+}
+
 fn set_unsaved(key: &str, text: Option<&str>) {
     UNSAVED.with_borrow_mut(|all| {
-        all.retain(|(known, _)| known != key);
-        all.extend(text.map(|text| (key.to_owned(), text.to_owned())));
+        all.retain(|(user, known, _)| *user != owner() || known != key);
+        all.extend(text.map(|text| (owner(), key.to_owned(), text.to_owned())));
         unsaved_work::set(Unsaved::Draft, !all.is_empty());
     });
 }

@@ -3,6 +3,7 @@
 //! Without that promise a browser may delete the storage when its disk is full, and Safari deletes
 //! it after seven days of use without a visit to the site.
 
+use crate::base::words;
 use crate::browser::page_url;
 use gloo::events::EventListener;
 use js_sys::{Promise, Reflect};
@@ -70,6 +71,22 @@ fn may_prompt() -> bool {
 async fn is_true(answer: Result<Promise, JsValue>) -> bool {
     let Ok(answer) = answer else { return false };
     JsFuture::from(answer).await.is_ok_and(|answer| answer.is_truthy())
+}
+
+/// Whether the storage ends when the browser quits. That is so in a frame of another site in
+/// Safari, and in every browser on an iPhone. A frame cannot tell its host's site from its origin.
+pub(crate) fn ends_with_browser() -> bool {
+    let window = gloo::utils::window();
+    let vendor = Reflect::get(&window.navigator(), &"vendor".into());
+    // Reading the document of another origin throws.
+    let is_foreign = |top: web_sys::Window| Reflect::get(&top, &"document".into()).is_err();
+    vendor.is_ok_and(|vendor| vendor == "Apple Computer, Inc.")
+        && window.top().ok().flatten().is_some_and(is_foreign)
+}
+
+/// The text with this id, which says that the browser may delete some work, unless it surely will.
+pub(crate) fn reminder(word: &str) -> String {
+    words::plain(if ends_with_browser() { "page-stored-until-quit" } else { word })
 }
 
 /// What a reminder is given.

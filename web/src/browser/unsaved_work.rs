@@ -10,18 +10,24 @@ use std::cell::Cell;
 pub(crate) enum Unsaved {
     /// A script, diagram, situation, exam or course that the storage has refused.
     Draft = 1,
+    /// A program that the storage has refused.
+    Program = 2,
     /// The changes to the open run, whose link cannot be written yet.
     Run = 4,
     /// A run that the reader has left, and that the tab's storage does not have.
     LeftRun = 8,
     /// Answers or solutions that wait for their chunk, and that the storage does not have.
     Results = 16,
+    /// Work in a course that neither a lasting storage nor a host has.
+    Progress = 32,
     /// A table of grades that has changed since it was saved.
     Grades = 64,
+    /// An answer to a problem that is typed but not submitted, and that the storage has refused.
+    TypedAnswer = 128,
 }
 
-/// A frame keeps its host from being left only for these, which an author has typed.
-const ASKED_IN_FRAME: u8 = Unsaved::Draft as u8;
+/// A frame does not keep its host from being left for these, which come from trying a figure.
+const IGNORED_IN_FRAME: u8 = Unsaved::Run as u8 | Unsaved::LeftRun as u8 | Unsaved::Results as u8;
 
 thread_local! {
     /// A bit for each kind of which the page has some.
@@ -33,7 +39,7 @@ thread_local! {
 pub(crate) fn set(kind: Unsaved, is_there: bool) {
     let kinds = if is_there { KINDS.get() | kind as u8 } else { KINDS.get() & !(kind as u8) };
     if KINDS.replace(kinds) != kinds {
-        let asked = if page_url::is_framed() { kinds & ASKED_IN_FRAME } else { kinds };
+        let asked = if page_url::is_framed() { kinds & !IGNORED_IN_FRAME } else { kinds };
         QUESTION.set((asked != 0).then(ask_before_leaving));
     }
 }

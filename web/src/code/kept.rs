@@ -2,25 +2,42 @@
 
 use super::store::{CodeStore, Entry};
 use crate::browser::browser_storage::{
-    StorageKey, StoredDrafts, load_setting, local_storage, remove_setting, save_setting,
+    Owner, StorageKey, StoredDrafts, load_setting, local_storage, owner, remove_setting,
+    save_setting,
 };
+use crate::browser::unsaved_work::{self, Unsaved};
 use std::cell::RefCell;
 
 type Store = CodeStore<StoredDrafts>;
 
 thread_local! {
-    static STORE: RefCell<Store> = const { RefCell::new(Store::new(StoredDrafts::PROGRAMS)) };
+    /// A store has texts in memory too, so it serves only the owner for whom it was made.
+    static STORE: RefCell<(Owner, Store)> = RefCell::new(new_store());
+}
+
+fn new_store() -> (Owner, Store) {
+    (owner(), Store::new(StoredDrafts::PROGRAMS))
+}
+
+fn follow_owner() {
+    if STORE.with_borrow(|(known, _)| *known != owner()) {
+        STORE.set(new_store());
+        unsaved_work::set(Unsaved::Program, false);
+    }
 }
 
 /// Reads the store.
 pub(super) fn read<R>(read: impl FnOnce(&Store) -> R) -> R {
-    STORE.with_borrow(read)
+    follow_owner();
+    STORE.with_borrow(|(_, store)| read(store))
 }
 
 /// Changes the store. The tab remembers the entry that it had open last, also after a reload.
 pub(super) fn change<R>(change: impl FnOnce(&mut Store) -> R) -> R {
-    STORE.with_borrow_mut(|store| {
+    follow_owner();
+    STORE.with_borrow_mut(|(_, store)| {
         let result = change(store);
+        unsaved_work::set(Unsaved::Program, store.has_unsaved());
         // Without storage there is no entry to come back to.
         let _ = store.open_id().map(|id| save_setting(StorageKey::OpenProgram, id));
         result

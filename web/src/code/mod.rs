@@ -22,7 +22,7 @@ pub(crate) use open_exercise::has_later_program;
 use crate::actions::user_actions::{Selection, UserAction};
 use crate::base::words;
 use crate::browser::chunk::chunk;
-use crate::browser::{engine, mount_page};
+use crate::browser::{browser_storage, engine, mount_page};
 use crate::opening::scenario_loading::Preparing;
 use crate::state::lab_handle::{LabHandle, ViewVersion, opened_runs};
 use std::cell::Cell;
@@ -63,7 +63,11 @@ static CODE: CodeChunk = CodeChunk {
         });
         Box::pin(async { engine::load().await.is_ok() })
     },
-    view: |props| html! { <panel::CodePanel key={opened_runs()} ..props /> },
+    view: |props| {
+        // A host may name its student after the editor has opened with the browser's own code.
+        let key = format!("{} {:?}", opened_runs(), browser_storage::owner());
+        html! { <panel::CodePanel {key} ..props /> }
+    },
 };
 
 chunk!(code_panel, crate::code::CODE, crate::code::CodeChunk);

@@ -68,6 +68,11 @@ impl<S: DraftStorage> CodeStore<S> {
         self.open.as_ref()?.problem
     }
 
+    /// Whether any program is only in this tab.
+    pub(super) fn has_unsaved(&self) -> bool {
+        self.problem().is_some() || !self.unsaved.is_empty()
+    }
+
     /// All programs with their ids, the latest first. An entry that is damaged, or that of a later
     /// release, stays in the storage and is not listed.
     pub(super) fn entries(&self) -> Vec<(String, Entry)> {
@@ -236,11 +241,13 @@ mod tests {
         store.write("echo", "ab", "a");
         assert_eq!(store.problem(), Some(NotKept::Refused));
         store.close();
+        assert!(store.has_unsaved());
         let id = store.entries().remove(0).0;
         assert_eq!(store.open(&id).as_deref(), Some("ab"));
         browser.is_full.set(false);
         store.write("echo", "abc", "a");
         assert_eq!((store.problem(), texts(&store)), (None, vec!["abc".to_owned()]));
+        assert!(!store.has_unsaved());
     }
 
     #[test]

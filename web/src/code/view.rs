@@ -8,7 +8,7 @@ use crate::actions::course_place;
 use crate::actions::user_actions::{Panel, UserAction};
 use crate::base::lab::Session;
 use crate::base::words;
-use crate::browser::persistence::UnlessPersistent;
+use crate::browser::persistence::{UnlessPersistent, reminder};
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::shared_widgets::close_button;
 use faultline_lab::code::{self, Exercise, Search, WorkloadKind};
@@ -237,7 +237,7 @@ fn view_reminder() -> Html {
     html! {
         if is_stored {
             <UnlessPersistent>
-                <p class="code-reminder warning">{ words::plain("page-code-at-risk") }</p>
+                <p class="code-reminder warning">{ reminder("page-code-at-risk") }</p>
             </UnlessPersistent>
         }
     }

@@ -64,6 +64,11 @@ page-courses-open = From a file
 page-courses-files = A course file opens its course. You can also drop it anywhere on this page.
 page-course-new = New course
 
+page-own-tab = This course needs a tab of its own
+page-own-tab-about = Inside another site, this browser would delete your work when you quit it.
+page-own-tab-open = Open the course in a new tab
+page-own-tab-stay = Work here, and save my progress myself
+
 page-progress = Your progress
 page-progress-in-browser = It is stored only in this browser. Use a file to move it to another one.
 page-progress-at-risk =

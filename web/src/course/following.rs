@@ -1,6 +1,7 @@
 //! What happens while a course is followed: its items count as opened, the tab is named, a clicker
 //! goes from item to item, and the embedding page is told of the progress.
 
+use super::host_reports::HostReports;
 use super::parts::request;
 use super::screen::{Screen, Visit};
 use crate::actions::course_place::{self, CoursePlace};
@@ -8,9 +9,8 @@ use crate::actions::page_turn::set_beyond_story;
 use crate::actions::user_actions::UserAction;
 use crate::browser::tab_title;
 use crate::opening::host_results;
-use crate::state::progress::{self, Watcher};
+use crate::state::progress;
 use faultline_lab::course::Progress;
-use faultline_wasm::result_message::ResultMessage;
 use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
 use yew::Callback;
@@ -20,7 +20,7 @@ thread_local! {
     static DRAWN: RefCell<Option<Rc<CoursePlace>>> = const { RefCell::new(None) };
     /// The page that has drawn it.
     static PAGE: RefCell<Callback<UserAction>> = RefCell::default();
-    static FOR_HOST: OnceCell<Watcher> = const { OnceCell::new() };
+    static FOR_HOST: OnceCell<Rc<HostReports>> = const { OnceCell::new() };
 }
 
 /// A page has been drawn, in a course or not.
@@ -38,9 +38,7 @@ pub(super) fn was_drawn(send: &Callback<UserAction>) {
 }
 
 fn arrive(visit: &Visit) {
-    FOR_HOST.with(|watcher| {
-        watcher.get_or_init(|| Watcher::new(Callback::from(|()| tell_host())));
-    });
+    let reports = FOR_HOST.with(|cell| Rc::clone(cell.get_or_init(|| HostReports::new().into())));
     let before = progress::current();
     if let Screen::Item(open, index) = &visit.screen {
         let note = |progress: &mut Progress| progress.note_opened(&open.items()[*index]);
@@ -52,20 +50,7 @@ fn arrive(visit: &Visit) {
     }
     // Of a change the host has heard already.
     if progress::current() == before {
-        tell_host();
-    }
-}
-
-fn tell_host() {
-    let Some(Visit { screen, .. }) = host_results::host().and_then(|_| Visit::latest()) else {
-        return;
-    };
-    if let Some(open) = screen.course() {
-        let mut message = ResultMessage::progress(open, &progress::current(), screen.item());
-        if let ResultMessage::Progress(report) = &mut message {
-            report.moved = progress::is_moving();
-        }
-        host_results::tell(&message);
+        reports.report();
     }
 }
 

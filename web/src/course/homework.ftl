@@ -6,7 +6,10 @@ page-graded-about =
 page-graded-released =
     Your teacher has released the solutions. Open an item to see the right answer and why it is right.
 page-graded-recorded = Your first answer has been recorded.
+page-graded-answered = You have already answered “{ $answer }”. Only that first answer counts.
 page-graded-first-counts = In graded homework, only your first answer counts.
+page-graded-other-question =
+    This question is not part of your homework, so your answer is not graded.
 page-graded-withheld = This is not available while graded homework is open.
 page-graded-still-open = Answers stay hidden while this homework is open.
 page-graded-only-teacher =
@@ -41,8 +44,8 @@ page-id-about =
     Your problems are generated from your ID. Please check it carefully, because answers for another ID
     earn no points.
 page-id-about-change =
-    Another ID gives you different problems, which you will have to answer. Your answers so far are kept
-    in case you change back.
+    Another ID gives you different problems, and in graded homework you answer every question again.
+    Your answers so far are kept in case you change back.
 page-id-about-solutions = Enter the ID that you used for the homework. It is at the top of your receipt.
 page-id-missing = Please enter your ID first.
 page-id-confirm = Use this ID

@@ -75,7 +75,7 @@ async fn place_in_tour(id: &str, script: &str) -> Result<TourPlace, Failure> {
 /// A course waits for this chunk before it opens, so none of these results was achieved in one.
 fn note(result: &StoryResult, tour: Option<TourPlace>, ends_script: bool) {
     if let Some(place) = tour {
-        tour_results::note_work(place, result, false);
+        tour_results::note_work(place, result, None);
         if ends_script {
             tour_results::note_end_of_script(place);
         }

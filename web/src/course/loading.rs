@@ -8,7 +8,7 @@ use super::practice;
 use super::screen::{HAND_IN, Screen, Visit};
 use super::shelf::{self, Entry, OpenCourse, Shelf, link_by_id};
 use super::tools::{Draft, course_tools};
-use super::{load_results, progress_file, teacher, tour_item};
+use super::{load_results, overflow, own_tab, progress_file, teacher, tour_item};
 use crate::actions::concepts_page::ConceptsPage;
 use crate::actions::course_place::{self, ASSIGN_LINK, DROPPED_LINK, PRACTICE_LINK};
 use crate::actions::scenario_request::{ScenarioRequest, Source};
@@ -22,13 +22,12 @@ use crate::glossary;
 use crate::opening::host_results;
 use crate::opening::scenario_loading::{LoadOutcome, LoadSwarmPage};
 use crate::playground::reached_goals::load_keeper;
-use faultline_lab::course::{Course, CourseFile, FileKind, Item, Receipt, is_submitted_file};
+use faultline_lab::course::{
+    Course, CourseFile, FileKind, ID_CHARS, Item, Receipt, is_submitted_file,
+};
 use std::cell::Cell;
 use std::rc::Rc;
 use std::sync::Once;
-
-/// How long the id of a course is.
-const ID_CHARS: usize = 16;
 
 /// Why something does not open.
 pub(super) enum Problem {
@@ -112,6 +111,10 @@ async fn open(
     };
     if let Some(overview) = teacher::redirect(&screen) {
         (screen, notice) = (overview, Some(words::plain("page-graded-only-teacher")));
+    }
+    screen = own_tab::redirect(&screen).unwrap_or(screen);
+    if let Some(open) = screen.course() {
+        overflow::restore(open);
     }
     load_for(&screen).await?;
     loop {

@@ -8,13 +8,17 @@
 mod attempts;
 mod bar;
 mod files;
+mod first_answer;
 mod following;
 mod hand_in;
 mod handed_in_programs;
+mod host_reports;
 mod late_results;
 mod list;
 mod loading;
+mod overflow;
 mod overview;
+mod own_tab;
 mod parts;
 mod practice;
 mod problem_page;
@@ -106,14 +110,15 @@ pub(crate) fn bar(send: &Callback<UserAction>) -> Html {
     courses::loaded().map(|courses| (courses.bar)(send)).unwrap_or_default()
 }
 
-/// The page of a run has been drawn, with this run in sight.
-pub(crate) fn run_was_drawn(
-    lab: Option<LabHandle>,
-    tour: Option<TourPlace>,
-    send: &Callback<UserAction>,
-) {
-    shown_run::set(lab.clone());
+/// The page of a run is about to draw this run. What its questions say depends on it.
+pub(crate) fn run_is_shown(lab: Option<LabHandle>, tour: Option<TourPlace>) {
+    shown_run::set(lab);
     shown_run::TOUR.set(tour);
+}
+
+/// The page of a run has been drawn.
+pub(crate) fn run_was_drawn(send: &Callback<UserAction>) {
+    let lab = shown_run::lab();
     courses::loaded().inspect(|courses| (courses.was_drawn)(send));
     if let Some(chunk) = results::loaded().filter(|_| waiting_results::is_over()) {
         (chunk.note)();

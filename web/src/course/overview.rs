@@ -7,10 +7,10 @@ use super::parts::{
 use super::progress_file::ProgressCard;
 use super::shelf::{Entry, OpenCourse, Shelf, editor_link};
 use super::student_id::StudentIdBox;
-use super::teacher;
+use super::{own_tab, teacher};
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
-use crate::state::progress::use_progress;
+use crate::state::progress::{needs_own_tab, use_progress};
 use faultline_lab::course::{Item, ItemStanding, Mode, Standing};
 use yew::prelude::*;
 
@@ -26,6 +26,22 @@ pub(super) struct Props {
 pub(super) fn Overview(Props { open, is_embedded, send }: &Props) -> Html {
     let standing = open.standing(&use_progress());
     let is_begun = standing.items.iter().any(|item| item.is_begun);
+    if needs_own_tab() {
+        return html! {
+            <>
+                <div class="course-head">
+                    <h1 tabindex="-1">{ words::translated(open.title()) }</h1>
+                    <p hidden={open.summary().is_empty()}>{ words::translated(open.summary()) }</p>
+                </div>
+                <div class="course-cards">
+                    { own_tab::view(open) }
+                    if is_begun {
+                        <ProgressCard open={open.clone()} send={send.clone()} />
+                    }
+                </div>
+            </>
+        };
+    }
     let go_on = standing.next.map(|index| {
         let word = if is_begun { "page-library-go-on" } else { "page-course-start" };
         let text = words::say(word, &[("title", item_title(&open.items()[index]).into())]);

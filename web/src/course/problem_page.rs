@@ -62,13 +62,14 @@ fn view_problem(
     let student = progress.student(open).map_or("", StudentId::as_str);
     let form = [open.id(), item.key(), student].join(" ");
     let (first, is_practice) = (progress.answer(item), open.mode() == Mode::Practice);
-    let has_more_tries = is_practice && first.is_some_and(|first| !problem.is_right(first));
+    let has_more_tries =
+        is_practice && first.as_ref().is_some_and(|first| !problem.is_right(first));
     let (latest, is_closed) = if has_more_tries {
         attempts::of(&form).map_or((None, false), |attempt| (attempt.answer, attempt.is_over))
     } else {
         (None, first.is_some() || open.mode() == Mode::Solutions)
     };
-    let answer = latest.or_else(|| first.cloned());
+    let answer = latest.or(first);
     let hint = answer.as_ref().and_then(|answer| item.problem_kind()?.hint(problem, answer));
     let feedback = match (open.mode(), is_closed) {
         (Mode::Graded, _) => Feedback::Hidden,

@@ -7,7 +7,7 @@ use super::shelf::OpenCourse;
 use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
-use crate::browser::persistence::UnlessPersistent;
+use crate::browser::persistence::{UnlessPersistent, reminder};
 use crate::concepts::visits;
 use crate::glossary;
 use crate::state::progress::{self, Keeper, keeper, use_progress};
@@ -119,7 +119,7 @@ pub(super) fn ProgressCard(Props { open, send }: &Props) -> Html {
             <p {class}>{ words::plain(kept) }</p>
             if keeper() == Keeper::Browser && !progress.is_empty() {
                 <UnlessPersistent>
-                    <p class="warning">{ words::plain("page-progress-at-risk") }</p>
+                    <p class="warning">{ reminder("page-progress-at-risk") }</p>
                 </UnlessPersistent>
             }
             <div class="course-buttons" ref={place}>

@@ -1,6 +1,7 @@
 //! What a place in a course shows, and the frame around the pages about courses.
 
 use super::files::NamedFile;
+use super::first_answer;
 use super::list::CourseList;
 use super::overview::Overview;
 use super::parts::{item_title, link_to};
@@ -11,6 +12,7 @@ use super::tools::{Draft, course_tools};
 use crate::actions::course_place::{self, COURSES_LINK, CoursePlace, PRACTICE_LINK};
 use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::UserAction;
+use crate::base::lab::QuestionView;
 use crate::base::words;
 use crate::browser::page_url;
 use crate::concepts::{HtmlAroundRun, PlaceProps};
@@ -139,7 +141,10 @@ impl Visit {
         };
         let is_graded = self.screen.is_for_students()
             && self.screen.course().is_some_and(|open| open.mode() == Mode::Graded);
-        Rc::new(CoursePlace { fragment, next, is_graded, item, screen: Box::new(self) })
+        let remark: fn(&QuestionView) -> String = first_answer::remark;
+        // Otherwise the compiler calls the only such function directly, from the first load.
+        let graded_remark = std::hint::black_box(is_graded.then_some(remark));
+        Rc::new(CoursePlace { fragment, next, graded_remark, item, screen: Box::new(self) })
     }
 }
 

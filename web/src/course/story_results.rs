@@ -80,16 +80,13 @@ fn tell(result: &StoryResult) {
 fn note(result: Option<StoryResult>) {
     let Some(result) = result else { return };
     tell(&result);
-    let is_graded_item = course_place::open().is_some_and(|place| {
-        place.is_graded
-            && place.item.downcast_ref::<Item>().is_some_and(|it| it.key() == result.key)
-    });
-    if let Some(place) = shown_run::TOUR.get() {
-        let is_graded = course_place::open().is_some_and(|place| place.is_graded);
-        tour_results::note_work(place, &result, is_graded);
-    } else if is_graded_item {
-        progress::change(|progress| progress.note_graded(&result));
-    } else if is_listed(&result) || course_place::open().is_some() {
+    let place = course_place::open();
+    let item = place.as_ref().and_then(|place| place.item.downcast_ref::<Item>());
+    if let Some(tour) = shown_run::TOUR.get() {
+        tour_results::note_work(tour, &result, item);
+    } else if let Some(item) = item {
+        progress::change(|progress| progress.note_in_item(item, &result));
+    } else if is_listed(&result) || place.is_some() {
         progress::change(|progress| progress.note(&result));
     }
 }

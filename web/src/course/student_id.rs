@@ -37,7 +37,7 @@ pub(super) fn StudentIdBox(Props { open }: &Props) -> Html {
         Some(id) => html! {
             <>
                 <p>{ words::say("page-id-shown", &[("id", id.as_str().into())]) }</p>
-                if !progress.has_platform_student() {
+                if progress.platform_student().is_none() {
                     { button("page-id-change", "", set_changing(true)) }
                 }
             </>

@@ -57,15 +57,14 @@ fn homework(place: TourPlace) -> Option<Homework> {
     let Screen::Item(open, index) = Visit::open()?.screen else { return None };
     let (item, progress) = (&open.items()[index], progress::current());
     let part = item.tour_part().filter(|part| part.tour.id == place.id)?;
-    let tour = part.tour;
-    let (answered, solved) = progress.script_work(tour, place.script);
+    let (answered, solved) = progress.script_work(item, place.script);
     let onward = if index + 1 < open.items().len() {
         ("page-course-next-item", open.item_link(index + 1))
     } else {
         ("page-course-finish", open.page_link(HAND_IN))
     };
     Some(Homework {
-        chapters_done: chapters(tour).iter().map(|it| progress.standing(it).is_done).collect(),
+        chapters_done: progress.chapters_done(item),
         answered,
         has_graded_task: !solved.is_empty() && part.grades(place.script),
         is_solved: solved.contains(&true),

@@ -1,11 +1,11 @@
-//! Notes what the reader does in a tour. It counts in every course that has the tour.
+//! Notes what the reader does in a tour. All but graded answers count in every course that has it.
 
 use crate::actions::course_place::{self, CoursePlace};
 use crate::actions::tour_place::TourPlace;
 use crate::state::lab_handle::LabHandle;
 use crate::state::{progress, shown_run};
 use crate::tour::scripts;
-use faultline_lab::course::StoryResult;
+use faultline_lab::course::{Item, StoryResult};
 use std::cell::Cell;
 use std::rc::Rc;
 
@@ -37,10 +37,10 @@ pub(super) fn new_step(lab: &LabHandle) -> Option<NewStep> {
     (before != Some(now)).then_some(NewStep { place: now, ends_script, is_kept })
 }
 
-/// Notes the answers and the solution in the script of a place.
-pub(super) fn note_work(place: TourPlace, result: &StoryResult, is_graded: bool) {
+/// Notes the answers and the solution in the script of a place, which may be in an item.
+pub(super) fn note_work(place: TourPlace, result: &StoryResult, item: Option<&Item>) {
     let Some(tour) = scripts::loaded(place.id) else { return };
-    progress::change(|progress| progress.note_in_tour(tour, place.script, result, is_graded));
+    progress::change(|progress| progress.note_in_tour(tour, place.script, result, item));
 }
 
 /// Notes the end of a chapter, and in a course the step at which the student resumes.

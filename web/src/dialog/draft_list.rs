@@ -4,7 +4,7 @@ use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
-use crate::browser::persistence::UnlessPersistent;
+use crate::browser::persistence::{UnlessPersistent, reminder};
 use crate::opening::drafts::{self, Content, Draft};
 use crate::opening::local_files;
 use wasm_bindgen::JsValue;
@@ -107,7 +107,7 @@ impl Component for DraftList {
                 <p class="secondary-text">{ words::plain(about) }</p>
                 <ul>{ for self.rows.iter().map(|row| self.view_row(ctx, row)) }</ul>
                 <UnlessPersistent>
-                    <p class="warning">{ words::plain("page-drafts-at-risk") }</p>
+                    <p class="warning">{ reminder("page-drafts-at-risk") }</p>
                 </UnlessPersistent>
             </section>
         }

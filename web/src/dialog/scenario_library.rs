@@ -12,7 +12,7 @@ use crate::actions::user_actions::UserAction;
 use crate::base::lab::{LibraryRow, library, load_protocol, protocol_title};
 use crate::base::words;
 use crate::browser::mount_page::add_styles;
-use crate::browser::persistence::UnlessPersistent;
+use crate::browser::persistence::{UnlessPersistent, reminder};
 use crate::state::progress::{Keeper, keeper, use_progress};
 use crate::state::tours::{self, LISTINGS, Listing};
 use crate::widgets::shared_widgets::open_playground;
@@ -335,7 +335,7 @@ fn view_reminder(progress: &Progress) -> Html {
     html! {
         if keeper() == Keeper::Browser && !progress.is_empty() {
             <UnlessPersistent>
-                <p class="warning">{ words::plain("page-library-at-risk") }</p>
+                <p class="warning">{ reminder("page-library-at-risk") }</p>
             </UnlessPersistent>
         }
     }

@@ -1,7 +1,9 @@
 //! The messages about results between this page and the one that embeds it. Only chunks use it.
 
 use crate::actions::course_place;
+use crate::actions::user_actions::UserAction;
 use crate::opening::frame::post;
+use crate::opening::host_page::send_to_page;
 use crate::state::{progress, shown_run};
 use faultline_lab::course::StoryResult;
 use faultline_wasm::host_message::{MessageToHost, OutgoingMessage};
@@ -39,6 +41,7 @@ pub(super) fn answer(message: &JsValue) -> bool {
     post(&match request {
         Ok((id, ResultRequest::Resume { record, name })) => {
             progress::resume(record, name);
+            send_to_page(UserAction::Redraw);
             handler::write(&OutgoingMessage::new(MessageToHost::Reply, id))
         }
         Ok((id, ResultRequest::GetResults)) => {

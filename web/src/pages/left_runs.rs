@@ -8,7 +8,7 @@ use crate::actions::course_place::CoursePlace;
 use crate::actions::scenario_request::{Route, ScenarioRequest, Source, split_at_question};
 use crate::actions::user_actions::COMPARE;
 use crate::base::lab::link;
-use crate::browser::browser_storage::tab_storage;
+use crate::browser::browser_storage::{Storage, tab_storage};
 use crate::browser::unsaved_work::{self, Unsaved};
 use crate::browser::{history, page_url};
 use crate::opening::link_writing::fragment_of;
@@ -17,7 +17,6 @@ use crate::state::tours::TOUR_PREFIX;
 use js_sys::{decode_uri_component, encode_uri_component};
 use std::cell::RefCell;
 use std::rc::Rc;
-use web_sys::Storage;
 
 /// How many runs are kept. The browser's history still has the links of older ones.
 const RUNS_MAX: usize = 8;

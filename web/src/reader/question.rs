@@ -98,9 +98,8 @@ fn view_verdict(class: &'static str, question: &QuestionView, captions: &[String
 
 /// Which answer is right and why, once the run has said it. Graded homework has a remark instead.
 pub(super) fn verdict(question: &QuestionView) -> Option<(String, Option<&str>)> {
-    if course_place::is_graded() {
-        let remark = question.chosen.map_or("page-graded-first-counts", |_| "page-graded-recorded");
-        return Some((words::plain(remark), None));
+    if let Some(remark) = course_place::graded_remark() {
+        return Some((remark(question), None));
     }
     let (right, because) = question.outcome.as_ref()?;
     let id = match question.chosen {

@@ -20,6 +20,10 @@ pub(super) async fn open(request: &mut ScenarioRequest, outcome: LoadOutcome) ->
     prepare();
     let text = match &request.script {
         Some(text) => Some(text.to_string()),
+        // The host of a frame can read the run, so only the reader opens a stored draft there.
+        None if request.asks_to_write() && page_url::is_framed() && !request.adds_to_history => {
+            Some(drafts::open_text().as_deref().unwrap_or(examples::first()).to_owned())
+        }
         None if request.asks_to_write() => Some(drafts::first_text(open_protocol())),
         None => wrong_script(&request.source),
     };

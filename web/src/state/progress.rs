@@ -4,10 +4,13 @@
 //! All tabs share one record in the browser's storage. A tab reads it anew for every change, and
 //! holds on to nothing but what it could not write.
 
+use crate::actions::course_place;
 use crate::browser::browser_storage::{
-    StorageKey, load_setting, local_storage, save_setting, save_work,
+    StorageKey, change_owner, load_setting, local_storage, save_setting, save_work,
 };
-use faultline_lab::course::Progress;
+use crate::browser::persistence::ends_with_browser;
+use crate::browser::unsaved_work::{self, Unsaved};
+use faultline_lab::course::{Progress, StudentId};
 use gloo::events::EventListener;
 use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
@@ -22,7 +25,7 @@ const KEYS: [&str; 3] = ["faultline-progress", "faultline-progress-2", "faultlin
 pub(crate) enum Keeper {
     /// In the browser's storage.
     Browser,
-    /// In the page that embeds this one. The browser may be shared, so its storage is left alone.
+    /// In the page that embeds this one.
     Host,
     /// Only in this tab: the storage is denied or full.
     Tab,
@@ -34,6 +37,8 @@ struct Record {
     unsaved: Progress,
     is_refused: bool,
     is_kept_by_host: bool,
+    /// Whether the student works in this frame although [`needs_own_tab`] has advised against it.
+    stays_in_frame: bool,
     /// The student's name, where the storage does not have it.
     name: Option<String>,
     /// The texts of the keys when they were last read, and all that could be read of them.
@@ -106,6 +111,15 @@ pub(crate) fn change(change: impl FnOnce(&mut Progress) -> bool) {
     let mut progress = current();
     if change(&mut progress) {
         RECORD.with_borrow_mut(|record| record.write(progress));
+        let lasts = match keeper() {
+            Keeper::Browser => !ends_with_browser(),
+            Keeper::Host => true,
+            Keeper::Tab => false,
+        };
+        // A guess in a figure or a step in a tour is no reason to keep a reader from leaving.
+        if lasts || course_place::open().is_some() && !is_moving() {
+            unsaved_work::set(Unsaved::Progress, !lasts);
+        }
         tell_watchers();
     }
 }
@@ -144,6 +158,8 @@ pub(crate) fn change_without_storing(change: impl FnOnce(&mut Progress) -> bool)
 /// From now on the host keeps the progress, and has this much of it.
 pub(crate) fn resume(progress: Option<Progress>, name: Option<String>) {
     let unsaved = progress.unwrap_or_default();
+    change_owner(unsaved.platform_student().map(StudentId::as_str));
+    unsaved_work::set(Unsaved::Progress, false);
     RECORD.set(Record { unsaved, name, is_kept_by_host: true, ..Record::default() });
     tell_watchers();
 }
@@ -155,6 +171,20 @@ pub(crate) fn keeper() -> Keeper {
         Record { is_refused: false, .. } if local_storage().is_some() => Keeper::Browser,
         _ => Keeper::Tab,
     })
+}
+
+/// Whether a course should be followed in a tab of its own, because the storage of this frame ends
+/// when the browser quits.
+pub(crate) fn needs_own_tab() -> bool {
+    keeper() == Keeper::Browser
+        && ends_with_browser()
+        && !RECORD.with_borrow(|record| record.stays_in_frame)
+}
+
+/// The student has chosen to work in the frame nevertheless.
+pub(crate) fn stay_in_frame() {
+    RECORD.with_borrow_mut(|record| record.stays_in_frame = true);
+    tell_watchers();
 }
 
 /// The name that the student has typed, or that the host has given.

@@ -1,10 +1,9 @@
 //! What the reader has achieved before the chunk that notes it in the progress has arrived. The
 //! browser's storage has it as lines of text, until this visit or a later one has noted them.
 
-use crate::browser::browser_storage::local_storage;
+use crate::browser::browser_storage::{Storage, local_storage};
 use crate::browser::crash_guard::{CrashGuard, has_crashed};
 use crate::browser::page_url;
-use web_sys::Storage;
 
 /// How many bytes the lines of one kind may have together.
 const BYTES_MAX: usize = 256 << 10;

@@ -118,6 +118,12 @@ impl Progress {
         item.record_keys().filter_map(entry).collect()
     }
 
+    /// Whether another course has graded answers for the record with this key.
+    pub(super) fn is_in_other_homework(&self, course: &Course, key: &str) -> bool {
+        let mut graded = self.keys_from(PREFIX).filter_map(|key| split_graded_key(key));
+        graded.any(|(other, known, _)| known == key && ![course.id(), ANY_COURSE].contains(&other))
+    }
+
     /// Gives the student of a course the answers that name no student, before another id can.
     pub(super) fn claim_answers(&mut self, course: &str, key: &str) {
         let Some(student) = self.variant_key(course) else { return };

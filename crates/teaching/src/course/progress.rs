@@ -104,20 +104,21 @@ impl Progress {
         *own != before
     }
 
-    /// Removes what was done in the items of a course. Graded answers stay, and only a practice
-    /// course removes answers from practice.
+    /// Removes what was done in the items of a course. Graded answers stay, and so does all work
+    /// in a story that has them from another course. Only a practice course removes its answers.
     pub fn forget(&mut self, course: &Course) {
         let is_practice = course.mode().is_practice();
         let own_variant = self.variant_key(course.id());
         for key in course.record_keys() {
-            let Some(Record { mut answers, mut variants, .. }) = self.results.remove(key) else {
-                continue;
-            };
+            let Some(mut kept) = self.results.remove(key) else { continue };
             if is_practice {
-                answers.clear();
-                variants.retain(|key, _| Some(key) != own_variant.as_ref());
+                kept.answers.clear();
+                kept.variants.retain(|key, _| Some(key) != own_variant.as_ref());
             }
-            let kept = Record { answers, variants, ..Record::default() };
+            if !self.is_in_other_homework(course, key) {
+                let Record { answers, variants, .. } = kept;
+                kept = Record { answers, variants, ..Record::default() };
+            }
             if kept != Record::default() {
                 self.results.insert(key.to_owned(), kept);
             }

@@ -166,3 +166,13 @@ fn no_course_forgets_the_graded_answers_of_a_story() {
         assert_eq!((standing.answered, standing.right, standing.solved), (1, 0, 0));
     }
 }
+
+#[test]
+fn starting_another_course_again_leaves_a_story_of_graded_homework_done() {
+    let (course, mut progress) = (graded(RAFT, ""), Progress::default());
+    let [_, right] = wrong_and_right(&course);
+    progress.note_in_item(&course.items()[0], &right);
+    let before = course.standing(&progress);
+    progress.forget(&graded(RAFT, "'quorum'").with_mode(Mode::Practice));
+    assert!(before.items[0].has_ended && course.standing(&progress) == before);
+}

@@ -12,7 +12,7 @@ use crate::actions::course_place;
 use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
-use crate::browser::persistence::UnlessPersistent;
+use crate::browser::persistence::{UnlessPersistent, reminder};
 use crate::course::parts::{button, item_details, item_title, request, typed};
 use crate::course::screen::{Screen, Visit};
 use crate::course::shelf::{OpenCourse, Shelf, StoredItem};
@@ -144,7 +144,7 @@ impl Component for Editor {
                     <p role="status"><span {class}>{ words::plain(kept) }</span></p>
                     if !Shelf::Own.is_unsaved(id) {
                         <UnlessPersistent>
-                            <p class="warning">{ words::plain("page-course-at-risk") }</p>
+                            <p class="warning">{ reminder("page-course-at-risk") }</p>
                         </UnlessPersistent>
                     }
                     <div class="course-buttons">

@@ -96,8 +96,8 @@ pub(crate) fn iframe_html(url: &str, title: &str) -> String {
 fn frame_html(url: &str, title: &str, loading: &str, height: u32) -> String {
     format!(
         "<iframe src=\"{url}\" title=\"{}\" loading=\"{loading}\" sandbox=\"allow-scripts \
-         allow-same-origin allow-popups allow-popups-to-escape-sandbox allow-downloads\" \
-         allow=\"clipboard-write; fullscreen\" height=\"{height}\" \
+         allow-same-origin allow-popups allow-popups-to-escape-sandbox allow-downloads \
+         allow-modals\" allow=\"clipboard-write; fullscreen\" height=\"{height}\" \
          style=\"width:100%;max-height:90vh;border:0\"></iframe>",
         xml_text(title)
     )

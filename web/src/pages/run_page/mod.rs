@@ -241,6 +241,9 @@ impl Component for RunPage {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
+        let is_read = self.shows_run() && !self.screen.is_script();
+        let tour = self.tour().map(|(_, place)| place);
+        course::run_is_shown(is_read.then(|| self.lab.clone()), tour);
         self.view_page(ctx)
     }
 
@@ -258,9 +261,7 @@ impl Component for RunPage {
                 ctx.link().callback(|()| Msg::GlossaryLoaded),
             );
         }
-        let is_read = self.shows_run() && !self.screen.is_script();
-        let tour = self.tour().map(|(_, place)| place);
-        course::run_was_drawn(is_read.then(|| self.lab.clone()), tour, &self.common.send);
+        course::run_was_drawn(&self.common.send);
     }
 
     fn destroy(&mut self, _: &Context<Self>) {

@@ -37,8 +37,8 @@ const IN_REVIEW = "The learning platform has opened a finished attempt for revie
   + "this one. Save a receipt to keep what you do here.";
 const IN_PREVIEW = "This is a preview, so nothing that you do now is saved or graded. To work on "
   + "the course, close the preview and enter the activity normally.";
-const OPEN_ELSEWHERE = "You have opened this course in another tab or window, so nothing that you "
-  + "do here is saved. Go on there, or leave this page and enter the activity again.";
+const OPEN_ELSEWHERE = "You have opened this course in another tab or window, so nothing more "
+  + "is saved here. Go on there, or leave this page and enter the activity again.";
 const HANDED_IN = "You have handed in. If your teacher has asked for a receipt, submit that too.";
 /** How often the student's place is saved, and what the platform has failed to save. */
 const SAVE_INTERVAL_MS = 20_000;
@@ -74,6 +74,8 @@ let saved = {
 };
 /** Whether the platform has failed to save the latest progress. */
 let isUnsaved = false;
+/** Whether the student has done work that the platform was not told of. */
+let hasWithheldWork = false;
 /** Whether the student has gone to another step or item since the last commit. */
 let hasMoved = false;
 /** Before the frame has the platform's record, its progress may be another student's. */
@@ -169,6 +171,8 @@ function takeOverFromOtherTabs() {
   tabs.addEventListener("message", () => {
     isGraded = false;
     giveUp.hidden = handInOffer.hidden = true;
+    // The course would confirm answers that are not saved. It stays only for an unsaved receipt.
+    if (!isUnsaved && !hasWithheldWork) courseFrame.style.display = "none";
     warn(OPEN_ELSEWHERE);
   });
   tabs.postMessage("opened");
@@ -220,6 +224,7 @@ function receive(progress) {
   const { item, record, moved } = progress;
   const hasNoNewWork = latest && (moved || record === latest.record);
   hasMoved ||= record !== latest?.record || item !== latest.item;
+  hasWithheldWork ||= Boolean(latest) && !hasNoNewWork && mode !== "browse";
   latest = progress;
   Object.assign(kept, { record, item: String(item ?? "") });
   if (!hasNoNewWork) report(progress);
@@ -230,6 +235,7 @@ function report(progress) {
   const { done, count, record } = progress;
   hasMoved = false;
   if (!isGraded || hasUnreadRecord) return;
+  hasWithheldWork = false;
   // Moodle opens a completed attempt only for review, so it would not store a later correction.
   isComplete ||= done === count && !progress.improvable;
   handInOffer.hidden = isComplete || done < count;
@@ -314,6 +320,9 @@ addEventListener("online", saveWhatWaits);
 setInterval(saveWhatWaits, SAVE_INTERVAL_MS);
 // A phone may end a hidden page without another event.
 document.addEventListener("visibilitychange", () => document.hidden && saveWhatWaits());
+addEventListener("beforeunload", (event) => {
+  if (isUnsaved || hasWithheldWork) event.preventDefault();
+});
 addEventListener("pagehide", finish);
 // A page that comes back from the browser's history has finished, and must begin again.
 addEventListener("pageshow", ({ persisted }) => persisted && location.reload());
