@@ -57,7 +57,7 @@ fn report(has_reader_acted: bool) {
     let mut message = ResultMessage::progress(open, &progress, screen.item());
     if let ResultMessage::Progress(report) = &mut message {
         report.moved = progress::is_moving();
-        if report.improvable && !report.moved {
+        if has_reader_acted && report.improvable && !report.moved {
             overflow::keep(open, &progress);
         }
     }
