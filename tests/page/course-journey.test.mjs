@@ -120,7 +120,7 @@ slowTest("a course of five items is made, set as homework and graded", async (t)
   assert.deepEqual([...pageErrors, ...student.pageErrors], []);
 });
 
-test("a receipt of an unknown course is graded once its file comes with it", async (t) => {
+test("a receipt of an unknown course is graded once its file has come alone", async (t) => {
   const site = await servePage(t);
   const student = await visit(t, browser, site, courseFragment(COURSE));
   await student.page.getByLabel("Your name").fill("Ada");
@@ -132,7 +132,16 @@ test("a receipt of an unknown course is graded once its file comes with it", asy
   await drop(page, { "ada.txt": receipt });
   await page.getByRole("alert").getByText("does not know the course of the receipt").waitFor();
   await drop(page, { "ada.txt": receipt, "week.toml": course });
+  await page.getByRole("alert").getByText("Drop your own file first").waitFor();
+  await drop(page, { "week.toml": course });
+  await link(page, "Grade receipts").waitFor();
+  await drop(page, { "ada.txt": receipt, "week.toml": course }, ".course-page");
   await page.getByText("1 receipt was graded.").waitFor();
+  const asksBeforeLeaving = () =>
+    page.evaluate(() => !dispatchEvent(new Event("beforeunload", { cancelable: true })));
+  assert.ok(await asksBeforeLeaving());
+  await download(page, "Save as CSV");
+  assert.ok(!await asksBeforeLeaving());
   assert.deepEqual(pageErrors, []);
 });
 
