@@ -1,6 +1,7 @@
 //! The anomalies, each with the micro-operations that prove it.
 
 use super::history::Place;
+use super::stale_reads;
 
 /// Something in a history that a serial execution cannot produce.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -17,6 +18,19 @@ pub enum Anomaly {
     CyclicVersions {
         /// As in a cycle. All are [`Reason::WriteWrite`].
         dependencies: Vec<Dependency>,
+    },
+    /// A read shows a value of a register that had been replaced before its transaction began. It
+    /// counts as a G-single with real time.
+    StaleRead {
+        /// The read.
+        read: Place,
+        /// The write of a newer value.
+        write: Place,
+        /// That write or a read of it, whose transaction ended before that of `read` began.
+        shown: Place,
+        /// A write or read of the older value, whose transaction ended before that of a write or
+        /// read of the newer one began. `None` if `read` shows no value, which is the oldest state.
+        order: Option<[Place; 2]>,
     },
     /// G1a: a read shows a write of an aborted transaction.
     AbortedRead {
@@ -206,6 +220,7 @@ impl Anomaly {
     pub fn kind(&self) -> AnomalyKind {
         match self {
             Self::Cycle { kind, .. } => AnomalyKind::Cycle(*kind),
+            Self::StaleRead { .. } => AnomalyKind::Cycle(stale_reads::KIND),
             Self::CyclicVersions { .. } => AnomalyKind::CyclicVersions,
             Self::AbortedRead { .. } => AnomalyKind::AbortedRead,
             Self::IntermediateRead { .. } => AnomalyKind::IntermediateRead,
@@ -229,6 +244,9 @@ impl Anomaly {
             }
             Self::AbortedRead { read, write } | Self::IntermediateRead { read, write, .. } => {
                 of(&[*read, *write])
+            }
+            Self::StaleRead { read, write, shown, order } => {
+                of(&[&[*read, *write, *shown], order.as_slice().as_flattened()].concat())
             }
             Self::DirtyUpdate { aborted, committed, read } => of(&[*aborted, *committed, *read]),
             Self::Internal { read, .. }

@@ -16,6 +16,7 @@ mod key;
 mod reads;
 mod lists;
 mod registers;
+mod stale_reads;
 mod graph;
 mod graph_builder;
 mod components;
@@ -66,7 +67,10 @@ pub fn check(
     models: &[ConsistencyModel],
     steps_max: u64,
 ) -> Report {
-    let mut anomalies = Vec::new();
+    let is_forbidden = |kind| models.iter().any(|model| model.forbids(kind));
+    let seeks_stale_reads =
+        data_type == DataType::Register && is_forbidden(AnomalyKind::Cycle(stale_reads::KIND));
+    let (mut anomalies, mut stale) = (Vec::new(), Vec::new());
     let mut doubt = None;
     let mut graph = GraphBuilder::new(history);
     for accesses in key::accesses(history).chunk_by(|a, b| a.key == b.key) {
@@ -82,9 +86,11 @@ pub fn check(
             DataType::List => lists::infer(&key, &mut graph, &mut anomalies),
             DataType::Register => registers::infer(&key, &mut graph, &mut anomalies),
         }
+        if seeks_stale_reads {
+            stale.extend(stale_reads::find(&key, history));
+        }
     }
 
-    let is_forbidden = |kind| models.iter().any(|model| model.forbids_in(data_type, kind));
     let mut finder = cycles::CycleFinder::new(&is_forbidden, steps_max);
     graph.add_order(finder.strongest_order());
     if !graph.has_dependencies() {
@@ -92,6 +98,14 @@ pub fn check(
     }
     for part in graph.finish().cyclic_parts() {
         anomalies.extend(finder.find_in(&part));
+    }
+    // As among the cycles, a kind is left out once it or a more severe one has been found.
+    let is_as_severe = |anomaly: &Anomaly| match anomaly {
+        Anomaly::Cycle { kind, .. } => stale_reads::KIND.includes(*kind),
+        _ => false,
+    };
+    if !anomalies.iter().any(is_as_severe) {
+        anomalies.extend(stale);
     }
     if finder.has_given_up() {
         doubt = doubt.or(Some(Doubt::OutOfSteps));

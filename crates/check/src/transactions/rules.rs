@@ -2,7 +2,6 @@
 //! `elle.consistency-model` in Elle 0.2.7, so that a model means here what it means in Maelstrom.
 
 use super::anomaly::{AnomalyKind, CycleKind, Order, Shape};
-use super::history::DataType;
 use super::model::ConsistencyModel;
 
 impl ConsistencyModel {
@@ -19,22 +18,6 @@ impl ConsistencyModel {
         let is_ruled_out = |model: &Self| kinds.iter().any(|kind| model.forbids(*kind));
         let ruled_out = Self::ALL.iter().copied().filter(is_ruled_out);
         ruled_out.partition(|model| !model.directly_implied().iter().any(is_ruled_out))
-    }
-
-    /// Whether such an anomaly makes a history of this data type invalid.
-    ///
-    /// Elle does not look for garbage or future reads in registers, and a program that passes in
-    /// Maelstrom must pass here. A future read does show there as a G-single, once another
-    /// transaction reads the same value.
-    pub(super) fn forbids_in(self, data_type: DataType, kind: AnomalyKind) -> bool {
-        let g_single = CycleKind { order: Order::None, shape: Shape::GSingle };
-        match (data_type, kind) {
-            (DataType::Register, AnomalyKind::GarbageRead) => false,
-            (DataType::Register, AnomalyKind::FutureRead) => {
-                self.forbids(AnomalyKind::Cycle(g_single))
-            }
-            _ => self.forbids(kind),
-        }
     }
 
     /// This model, and all that hold whenever it does.

@@ -41,18 +41,11 @@ pub(super) fn check(check: &mut Check<'_>, plan: &Plan, demands: &Demands) -> Va
     }
     if forbidden.is_empty() {
         report_doubt(check, &history, &report);
+        report_idle_models(check, models);
     }
 
-    // What a model forbids and yet is tolerated is what Maelstrom does not look for.
-    let (overlooked, allowed): (Vec<AnomalyKind>, Vec<_>) =
-        tolerated.keys().partition(|kind| models.iter().any(|model| model.forbids(**kind)));
-    let overlooked = overlooked.iter().map(|kind| {
-        let text = findings::describe(&history, tolerated[kind].simplest);
-        format!("{text} Maelstrom does not look for this in registers, so the test can still pass.")
-    });
-    let remarks = history.remark().into_iter().chain(overlooked).chain(idle_models(models));
-    let mut figures = figures(models, &forbidden, &allowed);
-    let remarks: Vec<String> = remarks.collect();
+    let allowed = Vec::from_iter(tolerated.into_keys());
+    let (mut figures, remarks) = (figures(models, &forbidden, &allowed), history.remarks());
     if !remarks.is_empty() {
         figures["remarks"] = remarks.into();
     }
@@ -120,16 +113,17 @@ fn report_doubt(check: &mut Check<'_>, history: &History<'_>, report: &Report) {
     check.report(Fault::Undecided, text);
 }
 
-/// A remark for each model under which every history is valid.
-fn idle_models(models: &[ConsistencyModel]) -> impl Iterator<Item = String> {
+/// A model that forbids no anomaly has not been checked, so no history is valid under it.
+fn report_idle_models(check: &mut Check<'_>, models: &[ConsistencyModel]) {
     let is_idle = |model: &&ConsistencyModel| !AnomalyKind::all().any(|kind| model.forbids(kind));
-    models.iter().filter(is_idle).map(|model| {
-        format!(
-            "As in Maelstrom, no anomaly of transactions counts against the model {}, so every \
-             history passes. Choose a model such as strict-serializable or read-committed.",
+    for model in models.iter().filter(is_idle) {
+        let text = format!(
+            "The checker has no rule for the model {}. Choose a model of transactions, such as \
+             strict-serializable or read-committed.",
             model.name()
-        )
-    })
+        );
+        check.report(Fault::Undecided, text);
+    }
 }
 
 /// The figures that Maelstrom has, and the anomalies that the models allow.

@@ -40,9 +40,13 @@ const REGISTERS: &[Example] = &[
     ("wx1 | wx2 rx1 | rx1", &["internal"], ReadAtomic, ReadCommitted),
     ("wx1 | rx1 wx2 | rx1 wx3", &["lost-update"], CursorStability, ReadCommitted),
     ("wx1 wy1 | rx1 ry", &["G-single"], SnapshotIsolation, ReadCommitted),
-    ("rx1 wx1 | wy1 | ry1", &["future-read"], Serializable, ReadCommitted),
+    ("rx1 wx1 | wy1 | ry1", &["future-read"], ReadCommitted, ReadUncommitted),
+    ("wx1 | rx1 | rx7", &["garbage-read"], ReadUncommitted, Causal),
     ("rx wy1 | ry wx1", &["G2-item"], Serializable, SnapshotIsolation),
     ("wx1 ; rx1 wx2 ; rx1", &["G-single-realtime"], StrictSerializable, Serializable),
+    ("wx1 ; wx2 ; rx1", &["G-single-realtime"], StrictSerializable, Serializable),
+    ("wx1 | wx2 ; rx1 ; rx2", &["G-single-realtime"], StrongSnapshotIsolation, Serializable),
+    ("wx1 ? ; rx1 ; rx", &["G-single-realtime"], StrictSerializable, StrongReadCommitted),
 ];
 
 #[test]
@@ -90,10 +94,18 @@ fn a_transaction_with_an_unknown_outcome_may_commit_late_or_never() {
 }
 
 #[test]
-fn a_register_that_reads_a_value_from_nowhere_passes_as_in_maelstrom_and_is_noted() {
-    let report = check_as(&history("rx0 ; wx1 ; rx1"), Register, StrictSerializable);
-    assert_eq!(report.forbidden, []);
-    assert_eq!(names(&report.tolerated), ["garbage-read"]);
+fn a_stale_read_of_a_register_names_the_transactions_that_order_its_values() {
+    let report = check_as(&history("wx1 ; wx2 ; rx1 ; rx2"), Register, StrictSerializable);
+    let [first, second, read] = [0, 1, 2].map(|transaction| Place { transaction, op: 0 });
+    let order = Some([first, second]);
+    assert_eq!(
+        report.forbidden,
+        [Anomaly::StaleRead { read, write: second, shown: second, order }]
+    );
+    for text in ["wx1 | wx2 ; rx1 ; rx1", "wx1 ; wx2 | rx1 ; rx2", "wx1 ; wx2 ? ; rx1 ; rx2"] {
+        let report = check_as(&history(text), Register, StrictSerializable);
+        assert_eq!(report, Report::default(), "{text}");
+    }
 }
 
 #[test]

@@ -70,6 +70,22 @@ fn registers_that_some_execution_explains_raise_no_alarm() {
     assert!(impossible > SEEDS && 2 * caught > impossible, "{caught} of {impossible}");
 }
 
+#[test]
+fn single_steps_on_registers_are_strictly_serializable_exactly_if_they_pass() {
+    let mut counts = [0; 2];
+    for seed in 0..4 * SEEDS {
+        let (data_type, history) = (DataType::Register, random::history(seed, DataType::Register));
+        if history.iter().all(|transaction| transaction.ops.len() == 1) {
+            let (isolation, order) = (Isolation::Serial, Order::RealTime);
+            let search = Search { history: &history, data_type, isolation, order };
+            let passes = check_as(&history, data_type, StrictSerializable).forbidden.is_empty();
+            assert_eq!(passes, search.finds_execution(), "seed {seed}: {history:#?}");
+            counts[usize::from(passes)] += 1;
+        }
+    }
+    assert!(counts.iter().all(|count| *count > SEEDS / 10), "{counts:?}");
+}
+
 fn reads_every_append(history: &[Transaction]) -> bool {
     let ops_of = |outcomes: &'static [Outcome]| {
         history.iter().filter(|it| outcomes.contains(&it.outcome)).flat_map(|it| &it.ops)

@@ -48,6 +48,14 @@ fn links(anomaly: &Anomaly) -> Vec<Link> {
         Anomaly::AbortedRead { read, write } | Anomaly::IntermediateRead { read, write, .. } => {
             vec![link(write, read, Reason::WriteRead { write, read })]
         }
+        Anomaly::StaleRead { read, write, shown, order } => {
+            let older = order.map(|[older, newer]| link(older, newer, Reason::RealTime));
+            let seen = Reason::WriteRead { write, read: shown };
+            let seen = (shown != write).then(|| link(write, shown, seen));
+            let missed = link(read, write, Reason::ReadWrite { read, write });
+            let rest = [link(shown, read, Reason::RealTime), missed];
+            older.into_iter().chain(seen).chain(rest).collect()
+        }
         Anomaly::DirtyUpdate { aborted: earlier, committed: later, read } => {
             vec![link(earlier, later, Reason::WriteWrite { earlier, later, read })]
         }

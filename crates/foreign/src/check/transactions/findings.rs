@@ -13,6 +13,9 @@ pub(super) fn describe(history: &History<'_>, anomaly: &Anomaly) -> String {
         Anomaly::Cycle { kind, dependencies } => {
             (cycle_title(*kind), cycle(history, *kind, dependencies))
         }
+        Anomaly::StaleRead { read, shown, order, .. } => {
+            ("Stale read", stale_read(history, *read, *shown, *order))
+        }
         Anomaly::CyclicVersions { dependencies } => {
             ("Circular overwrites", cyclic_versions(history, dependencies))
         }
@@ -62,6 +65,9 @@ pub(super) fn culprit_and_other(
     match anomaly {
         Anomaly::AbortedRead { read, write } | Anomaly::IntermediateRead { read, write, .. } => {
             return (read.transaction, Some(write.transaction));
+        }
+        Anomaly::StaleRead { read, shown, .. } => {
+            return (read.transaction, Some(shown.transaction));
         }
         Anomaly::DirtyUpdate { aborted, read, .. } => {
             return (read.transaction, Some(aborted.transaction));
@@ -208,6 +214,24 @@ fn without_missed_write(history: &History<'_>, kind: CycleKind, cycle: &[Depende
         _ => None,
     });
     format!("{}, although {opposed}", opening.unwrap_or_default())
+}
+
+fn stale_read(
+    history: &History<'_>,
+    read: Place,
+    shown: Place,
+    order: Option<[Place; 2]>,
+) -> String {
+    let (node, did) = (history.node(shown), history.did(shown));
+    let opening = format!("{}, after one at {node} that {did} had ended.", step(history, read));
+    let Some([older, newer]) = order else { return opening };
+    format!(
+        "{opening} Yet {} is the newer value: {} after one at {} that {} had ended.",
+        history.written(newer),
+        step(history, newer),
+        history.node(older),
+        history.did(older),
+    )
 }
 
 fn cyclic_versions(history: &History<'_>, dependencies: &[Dependency]) -> String {

@@ -7,7 +7,7 @@ use crate::message::excerpt;
 use crate::operation::{self, Operation};
 use crate::verdict::Fault;
 use faultline_check::transactions::{DataType, MicroOp, Outcome, Transaction};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The transactions of a test.
 pub(super) struct History<'a> {
@@ -17,9 +17,11 @@ pub(super) struct History<'a> {
     /// The place of each transaction among the operations.
     pub(super) places: Vec<usize>,
     pub(super) steps: StepReader,
-    /// The places of the replies that have other steps than their requests. As in Maelstrom, it is
+    /// The places of the replies that have other reads than their requests. As in Maelstrom, it is
     /// the reply that counts.
     altered: Vec<usize>,
+    /// The place of the first reply in which 0 stands for a register without a value.
+    first_zero: Option<usize>,
 }
 
 impl<'a> History<'a> {
@@ -33,6 +35,7 @@ impl<'a> History<'a> {
             places: Vec::with_capacity(check.history.len()),
             steps: StepReader::new(data_type),
             altered: Vec::new(),
+            first_zero: None,
         };
         let mut processes: BTreeMap<&str, u64> = BTreeMap::new();
         for (place, operation) in check.of_kind("txn") {
@@ -56,11 +59,43 @@ impl<'a> History<'a> {
             history.transactions.push(Transaction { process, start, end, outcome, ops });
             history.places.push(place);
         }
+        if data_type == DataType::Register {
+            history.read_zero_as_null();
+        }
         Some(history)
     }
 
-    /// A remark on the replies whose steps differ from those of their requests.
-    pub(super) fn remark(&self) -> Option<String> {
+    /// A map in Go gives 0 for a missing key. Unless a transaction writes 0 to that key, such a
+    /// read shows the state before the first write, and is checked as that.
+    fn read_zero_as_null(&mut self) {
+        let ops = self.transactions.iter().flat_map(|transaction| &transaction.ops);
+        let set_to_zero: BTreeSet<u64> = ops
+            .filter(|op| matches!(op, MicroOp::Write { value: 0, .. }))
+            .map(MicroOp::key)
+            .collect();
+        for (transaction, place) in self.transactions.iter_mut().zip(&self.places) {
+            for op in &mut transaction.ops {
+                if let MicroOp::Read { key, values } = op
+                    && *values == [0]
+                    && !set_to_zero.contains(key)
+                {
+                    values.clear();
+                    self.first_zero.get_or_insert(*place);
+                }
+            }
+        }
+    }
+
+    /// The remarks on replies that were not checked as they are written.
+    pub(super) fn remarks(&self) -> Vec<String> {
+        let zero = self.first_zero.map(|place| {
+            let node = &self.operations[place].node;
+            format!("{node} reads 0 from a key that was never set to 0, which is checked as null.")
+        });
+        self.remark_on_altered().into_iter().chain(zero).collect()
+    }
+
+    fn remark_on_altered(&self) -> Option<String> {
         let first = &self.operations[*self.altered.first()?];
         let [asked, told] = [&first.request, first.result()?].map(|it| it["txn"].to_string());
         let extent = match self.altered.len() {
@@ -97,10 +132,11 @@ impl<'a> History<'a> {
         };
         let flaw = match self.steps.read(reply) {
             Ok(ops) if completes(&ops, &requested) => return (Outcome::Committed, ops),
-            // Maelstrom's checker fails on an element whose append is in no reply.
-            Ok(ops) if self.steps.data_type == DataType::List && !has_writes(&ops, &requested) => {
+            // A node could otherwise pass by dropping every write, from its data and its replies.
+            Ok(ops) if !has_writes(&ops, &requested) => {
+                let writes = if self.has_lists() { "appends" } else { "writes" };
                 let asked = excerpt(&operation.request["txn"].to_string());
-                format!("it must repeat the appends of the request, {asked}")
+                format!("it must repeat the {writes} of the request, {asked}")
             }
             Ok(ops) => {
                 self.altered.push(place);

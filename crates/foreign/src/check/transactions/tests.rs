@@ -129,6 +129,9 @@ const REGISTERS: &[Example] = &[
     ("rx2 wx1 | rx1 wx2", "cyclic-versions", "have no order", &["ww", "ww"]),
     ("wx1 wy1 | rx1 ry", "G-single", "read null from key 1", &["wr", "rw"]),
     ("wx1 | wx2 rx1", "internal", "had to return 2", &[]),
+    ("wx1 | rx7", "garbage-read", "no transaction wrote 7", &[]),
+    ("wx1 ; wx2 ; rx1", "G-single-realtime", "2 is the newer", &["realtime", "realtime", "rw"]),
+    ("wx1 ? ; rx1 ; rx", "G-single-realtime", "that read 1 from key 0", &["wr", "realtime", "rw"]),
 ];
 
 #[test]
@@ -203,14 +206,12 @@ fn keys_and_values_may_be_any_json() {
 }
 
 #[test]
-fn what_maelstrom_overlooks_passes_with_a_remark() {
+fn a_harmless_deviation_passes_with_a_remark() {
     let zero_for_missing = with_reply(TxnRwRegister, "rx", json!([["r", 0, 0]]));
     let read_left_out = with_reply(TxnRwRegister, "rx wy1", json!([["w", 1, 1]]));
-    let idle_model = lists("causal", "wx1 ; rx11");
     for (verdict, words) in [
-        (zero_for_missing, "no transaction wrote 0 to that key"),
+        (zero_for_missing, "which is checked as null"),
         (read_left_out, "only the steps in the reply are checked"),
-        (idle_model, "every history passes"),
     ] {
         assert_eq!(verdict.validity, Validity::Valid, "{verdict:?}");
         assert!(remarks(&verdict).contains(words), "{verdict:?}");
@@ -219,14 +220,27 @@ fn what_maelstrom_overlooks_passes_with_a_remark() {
 }
 
 #[test]
+fn a_node_that_keeps_no_write_does_not_pass() {
+    let registers =
+        |text| checked(TxnRwRegister, "strict-serializable", &history(TxnRwRegister, text));
+    for (verdict, words) in [
+        (registers("wx1 ; rx0"), "Stale read"),
+        (with_reply(TxnRwRegister, "wx1", json!([])), "it must repeat the writes of the request"),
+    ] {
+        assert_eq!(verdict.validity, Validity::Invalid, "{verdict:?}");
+        assert!(verdict.findings[0].text.contains(words), "{verdict:?}");
+    }
+    assert_eq!(registers("wx1 ; wx0 ; rx0").validity, Validity::Valid);
+}
+
+#[test]
 fn a_history_that_shows_nothing_is_undecided() {
     let mut empty_replies = history(TxnRwRegister, "wx1 ; rx1");
-    for operation in &mut empty_replies {
-        operation.reply = Some(json!({ "type": "txn_ok", "txn": null }));
-    }
+    empty_replies[1].reply = Some(json!({ "type": "txn_ok", "txn": null }));
     let mut odd_request = history(TxnRwRegister, "wx1 ; rx1");
     odd_request[1].request["txn"][0][0] = "cas".into();
     for (verdict, words) in [
+        (lists("linearizable", "wx1 ; rx11"), "no rule for the model linearizable"),
         (lists("serializable", "wx1 | wy1"), "No transaction depends on another one"),
         (lists("serializable", "wx1 ; wx1 ; rx1"), "Key 0 was given the value 1 twice"),
         (checked(TxnRwRegister, "strict-serializable", &empty_replies), "No reply has any"),
