@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
+import { inflateSync } from "node:zlib";
 import { atNight, servePage, slowTest } from "./harness.mjs";
 import { PageUser } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
@@ -119,13 +120,24 @@ test("a picture can leave out its caption and background, and is also a vector P
   assert.deepEqual(await parts(), { captions: [false, false], backgrounds: [false, false] });
 });
 
-slowTest("the page names the characters that a PDF cannot show", async (t) => {
+test("a PDF has the lines that its fonts lack as stencils, or is not saved", async (t) => {
   const user = await PageUser.open(t, browser, await servePage(t), { scene: "first-leader" });
-  const title = "Año → 年";
-  await user.dropFile(JSON.stringify({ format: 1, protocol: "echo", version: 1, seed: 1, title }));
+  await user.dropFile("raft אב B\ntitle Año → Год\nB times out\n> Лидер B\n");
   await user.heading(/Año/).waitFor();
-  await savePicture(user.page, "PDF");
-  await user.page.getByRole("alert").getByText(/question marks.*\(年\)/).waitFor();
+  const pdf = (await savePicture(user.page, "PDF")).bytes.toString("latin1");
+  assert.match(pdf, /\(B\) Tj/);
+  assert.doesNotMatch(pdf, /\?.*\) Tj/);
+  const stencils = [...pdf.matchAll(/\/ImageMask true[^]*?stream\n([^]*?)\nendstream/g)];
+  const hasInk = ([, bits]) => inflateSync(Buffer.from(bits, "latin1")).includes(0);
+  assert.ok(stencils.length >= 3 && stencils.every(hasInk), `${stencils.length} stencils`);
+
+  await user.page.evaluate(() => {
+    CanvasRenderingContext2D.prototype.getImageData = (_x, _y, width, height) =>
+      ({ data: new Uint8ClampedArray(4 * width * height).fill(255) });
+  });
+  user.page.on("download", () => assert.fail("a PDF with question marks was saved"));
+  await user.page.getByRole("dialog").getByRole("button", { name: "Save", exact: true }).click();
+  await user.page.getByRole("alert").getByText(/cannot draw some characters.*Г/).waitFor();
 });
 
 test("a PNG names the characters that no font has, and Hebrew is not stretched", async (t) => {

@@ -6,8 +6,10 @@
 #![forbid(unsafe_code)]
 
 mod icons;
+mod stencils;
 mod text;
 
+pub use stencils::{Lettering, Stencils};
 pub use text::BASELINE;
 
 use faultline_core::drawing::{DASHES, FAINT_OPACITY, Still, Style, Theme, opacity_of};
@@ -39,6 +41,10 @@ pub trait Typesetter {
     fn draw(&mut self, content: &mut Content, rect: Rect, text: &str, font: Font);
     /// Writes the fonts with numbers from `next` on, and returns their names in the content.
     fn write_fonts(&mut self, pdf: &mut Pdf, next: &mut Ref) -> Vec<(String, Ref)>;
+    /// The same for the images that it has drawn instead of texts.
+    fn write_images(&mut self, _pdf: &mut Pdf, _next: &mut Ref) -> Vec<(String, Ref)> {
+        Vec::new()
+    }
     /// The characters that no font had, each once.
     fn missing(&self) -> String;
 }
@@ -186,6 +192,7 @@ impl Page<'_> {
         pdf.document_info(info).title(TextStr(title));
         pdf.stream(content, &self.content.finish());
         let (fonts, mut states) = (self.typesetter.write_fonts(&mut pdf, &mut next), Vec::new());
+        let images = self.typesetter.write_images(&mut pdf, &mut next);
         for (index, [area, line]) in self.opacities.into_iter().enumerate() {
             let id = next.bump();
             pdf.ext_graphics(id).non_stroking_alpha(area).stroking_alpha(line);
@@ -197,6 +204,10 @@ impl Page<'_> {
             page.media_box(pdf_writer::Rect::new(0.0, 0.0, size.x, size.y));
             let mut resources = page.resources();
             resources.fonts().pairs(fonts.iter().map(|(name, id)| (Name(name.as_bytes()), *id)));
+            if !images.is_empty() {
+                let images = images.iter().map(|(name, id)| (Name(name.as_bytes()), *id));
+                resources.x_objects().pairs(images);
+            }
             let states = states.iter().map(|(name, id)| (Name(name.as_bytes()), *id));
             resources.ext_g_states().pairs(states);
         }

@@ -68,6 +68,17 @@ pub(crate) struct StandardFonts {
     missing: BTreeSet<char>,
 }
 
+impl StandardFonts {
+    /// Whether they have all characters of a text.
+    pub(crate) fn have(text: &str) -> bool {
+        visible(text).all(|letter| Typeface::Regular.encode(letter).is_some())
+    }
+}
+
+fn visible(text: &str) -> impl Iterator<Item = char> {
+    text.chars().filter(|letter| !matches!(letter, '\u{200b}'..='\u{200f}'))
+}
+
 impl Typesetter for StandardFonts {
     fn draw(&mut self, content: &mut Content, rect: Rect, text: &str, font: Font) {
         let usual = if font.is_bold { Typeface::Bold } else { Typeface::Regular };
@@ -77,8 +88,7 @@ impl Typesetter for StandardFonts {
                 (usual, b'?')
             })
         };
-        let visible = text.chars().filter(|letter| !matches!(letter, '\u{200b}'..='\u{200f}'));
-        let glyphs: Vec<(Typeface, u8)> = visible.map(encode).collect();
+        let glyphs: Vec<(Typeface, u8)> = visible(text).map(encode).collect();
         let stretch = rect.size().x / text_width(font, text).max(1.0);
         let baseline = rect.centre().y + font.size * BASELINE;
         content.begin_text().set_text_matrix([stretch, 0.0, 0.0, -1.0, rect.left, baseline]);

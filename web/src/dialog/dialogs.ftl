@@ -153,8 +153,7 @@ page-share-strip-of-logs = The logs or state at each step
 page-share-caption = Title and caption
 page-share-background = Background
 page-share-pdf-missing =
-    The PDF shows question marks for characters that its fonts lack ({ $characters }). To keep them,
-    save the picture as SVG.
+    This browser cannot draw some characters into a PDF ({ $characters }). Save the picture as SVG.
 page-share-font-missing =
     The picture shows boxes for characters that no font on this device has ({ $characters }).
 page-share-own-title = Title (optional)

@@ -10,7 +10,6 @@ pub const FONT_FAMILY: &str = "Arial, 'Liberation Sans', Helvetica, sans-serif";
 
 /// The size and weight of a text.
 #[derive(Clone, Copy, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Font {
     /// Its size in pixels.
     pub size: f32,

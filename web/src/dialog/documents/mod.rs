@@ -4,6 +4,7 @@
 mod film_file;
 mod handout_file;
 mod missing_glyphs;
+mod pdf_file;
 mod shown_view;
 mod video;
 
@@ -12,7 +13,6 @@ pub(crate) use handout_file::HandoutContent;
 pub(super) use handout_file::HandoutFile;
 
 use crate::base::lab::{Scenario, Session};
-use crate::base::words;
 use crate::browser::chunk::chunk;
 use crate::browser::clock::{end_of_task, now_ms};
 use crate::opening::banners::not_loaded;
@@ -54,7 +54,7 @@ pub(crate) struct DocumentsChunk {
     pub(super) shown_view: fn(&LabHandle, Style) -> String,
     /// A part of the page as it is laid out, as SVG.
     pub(super) shown_part: fn(&Element) -> String,
-    /// Saves a picture as a PDF with this name. An error is a warning for the user.
+    /// Saves a picture as a PDF with this name. An error tells the user why it was not saved.
     pub(super) pdf: fn(&str, &Still, Style) -> Result<(), String>,
     /// A warning if the browser has no font for some characters of an SVG.
     pub(super) font_warning: fn(&str) -> Option<String>,
@@ -71,7 +71,7 @@ static DOCUMENTS: DocumentsChunk = DocumentsChunk {
     story: |story, options| Box::pin(draw_story(story, options)),
     shown_view: shown_view::svg,
     shown_part: shown_view::part,
-    pdf: save_pdf,
+    pdf: pdf_file::save_pdf,
     font_warning: missing_glyphs::warning,
 };
 
@@ -121,15 +121,6 @@ async fn draw_story(story: Rc<Scenario>, options: StoryOptions) -> Result<Still,
             return Ok(still);
         }
     }
-}
-
-fn save_pdf(name: &str, still: &Still, style: Style) -> Result<(), String> {
-    let faultline_pdf::Document { bytes, missing, .. } = faultline_pdf::paint(still, style);
-    save("application/pdf", name, &bytes).ok_or_else(|| words::plain("page-cannot-save"))?;
-    if missing.is_empty() {
-        return Ok(());
-    }
-    Err(words::say("page-share-pdf-missing", &[("characters", missing.into())]))
 }
 
 fn save(media_type: &str, name: &str, bytes: &[u8]) -> Option<()> {

@@ -198,7 +198,7 @@ async fn save_and_check(
     report: Callback<Outcome>,
 ) {
     let outcome = save(&picture, format, &name).await;
-    let needs_check = outcome.is_ok() && format == Format::Png && !picture.svg.is_ascii();
+    let needs_check = outcome.is_ok() && format != Format::Svg && !picture.svg.is_ascii();
     report.emit(outcome);
     if needs_check
         && let Ok(documents) = documents::load().await
