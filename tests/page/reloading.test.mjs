@@ -117,23 +117,36 @@ function longStory(captions) {
   return JSON.stringify({ format: 1, protocol: "raft", version: 3, seed: 1, title: "Long", steps });
 }
 
-test("a left run whose link is too long for the address outlasts a reload", async (t) => {
+test("a run with a long link outlasts a reload, also after it was left", async (t) => {
   const user = await open(t, PLAYGROUND);
   const { page } = user;
   await user.dropFile(longStory(30));
   await user.heading(/Long/).waitFor();
+  const opened = page.url();
   await user.actOnNode("n2", "Crash");
-  await page.getByText("too long for the address bar").waitFor();
+  await page.waitForURL((url) => url.href !== opened && url.hash.length > 8_000);
+  assert.equal(await asks(page), false);
+  await page.reload();
+  await crashed(page, "n2").waitFor();
+
+  await user.actOnNode("n3", "Crash");
   await openMap(page);
   assert.equal(await asks(page), false);
   await page.reload();
   await user.press("Back to your run");
-  await crashed(page, "n2").waitFor();
+  await crashed(page, "n3").waitFor();
+});
 
-  await user.actOnNode("n3", "Crash");
-  await page.evaluate(() => {
-    Storage.prototype.setItem = () => { throw new DOMException("full", "QuotaExceededError"); };
-  });
+test("the browser asks before it loses a changed run that no link can hold", async (t) => {
+  const user = await open(t, PLAYGROUND);
+  const { page } = user;
+  await user.dropFile(longStory(190));
+  await user.heading(/Long/).waitFor();
+  await page.getByText("too long for a link").waitFor();
+  assert.equal(await asks(page), false);
+  await user.actOnNode("n2", "Crash");
+  await crashed(page, "n2").waitFor();
+  assert.equal(await asks(page), true);
   await follow(page, "p=echo");
   await user.heading(/Echo/).waitFor();
   assert.equal(await asks(page), true);

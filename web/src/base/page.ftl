@@ -47,9 +47,7 @@ page-file-missing = The web page could not be saved: faultline.html did not arri
 page-download-copy = If “{ $name }” was not saved, this site blocks downloads. Copy its text instead:
 page-download-doubt = If “{ $name }” was not saved, this site blocks downloads. Open Faultline in its own tab.
 page-cannot-save = The browser did not allow Faultline to save a file here.
-page-address-full =
-    This run has become too long for the address bar. If you reload the page, you go back to the
-    last state that the address could hold. Save the run as a file to keep all of it.
+page-address-full = This run is too long for a link. To keep it, save it as a file.
 page-only-shows = This page only lets you watch the run, not change it.
 page-and-more = { $count } more are not shown.
 page-file-unreadable = The browser cannot read this file.

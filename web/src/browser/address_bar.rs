@@ -76,6 +76,11 @@ impl AddressBar {
         (fitted && !self.run_fits).then(|| words::plain("page-address-full"))
     }
 
+    /// Whether a reload would open the run as it was at the last update.
+    pub(crate) fn holds_run(&self) -> bool {
+        self.run_fits
+    }
+
     /// Adds a history entry for a scenario that was just opened, so that the browser's back button
     /// returns to the one before.
     pub(crate) fn push(&mut self, fragment: &str) {

@@ -53,7 +53,7 @@ pub(crate) fn push_fragment(fragment: &str) {
 }
 
 fn write_fragment(kind: Write, fragment: &str) -> bool {
-    let fits = fragment.len() <= link::LENGTH_MAX;
+    let fits = fragment.len() <= link::READ_CHARS_MAX;
     if fits {
         history::write(kind, fragment);
     }

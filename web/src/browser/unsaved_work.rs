@@ -12,7 +12,7 @@ pub(crate) enum Unsaved {
     Draft = 1,
     /// A program that the storage has refused.
     Program = 2,
-    /// The changes to the open run, whose link cannot be written yet.
+    /// The changes to the open run, whose link cannot be written yet or is too long.
     Run = 4,
     /// A run that the reader has left, and that the tab's storage does not have.
     LeftRun = 8,

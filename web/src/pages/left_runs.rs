@@ -104,14 +104,9 @@ impl LeftRun {
         }
     }
 
-    /// Whether it can be opened again without what is in memory.
+    /// Whether it can be opened again without what is in memory, also from the browser's history.
     fn has_whole_link(&self) -> bool {
         !self.lacks_link && self.link.len() <= link::READ_CHARS_MAX
-    }
-
-    /// Whether the browser's history can lead back to it after a reload.
-    fn is_in_history(&self) -> bool {
-        !self.lacks_link && self.link.len() <= link::LENGTH_MAX
     }
 }
 
@@ -141,7 +136,7 @@ pub(super) fn keep(mut left: LeftRun, request: &ScenarioRequest) {
         });
         if all.len() > RUNS_MAX {
             let first = |suits: fn(&LeftRun) -> bool| all[..RUNS_MAX].iter().position(suits);
-            let spare = first(|run| !run.has_work).or(first(LeftRun::is_in_history));
+            let spare = first(|run| !run.has_work).or(first(LeftRun::has_whole_link));
             all.remove(spare.unwrap_or(0));
         }
         for run in all.iter_mut().rev().skip(SESSIONS_MAX) {
@@ -231,9 +226,9 @@ fn store(all: &[LeftRun]) {
         text += &[work, &run.story_of, &run.link, &run.name, &script, &entry].join("\t");
         text.push('\n');
     }
-    let is_stored = storage().is_some_and(|storage| storage.set_item(STORAGE_KEY, &text).is_ok());
-    let is_safe = |run: &LeftRun| is_stored && run.has_whole_link() || run.is_in_history();
-    unsaved_work::set(Unsaved::LeftRun, all.iter().any(|run| run.has_work && !is_safe(run)));
+    // Without storage, the browser's history still leads back to these.
+    let _ = storage().map(|storage| storage.set_item(STORAGE_KEY, &text));
+    unsaved_work::set(Unsaved::LeftRun, all.iter().any(|it| it.has_work && !it.has_whole_link()));
 }
 
 fn stored() -> Vec<LeftRun> {

@@ -12,6 +12,7 @@ use crate::base::words::join_sentences;
 use crate::browser::address_bar::AddressBar;
 use crate::browser::history;
 use crate::browser::page_url::{self, ViewOptions};
+use crate::browser::unsaved_work::{self, Unsaved};
 use crate::dialog::OpenDialog;
 use crate::opening::host_page::{HostPage, ReceivedRequest};
 use crate::state::column::Column;
@@ -137,11 +138,18 @@ pub(super) trait Page {
         let fragment = course_place::fragment().or_else(|| self.fragment());
         history::note_received(self.is_received());
         let warning = self.common().address_bar.update(fragment.as_deref());
+        self.note_unsaved_run();
         let warned = warning.is_some();
         if warned {
             self.common().banner = warning;
         }
         warned
+    }
+
+    /// Has the browser ask before it leaves a changed run that is too long for the address.
+    fn note_unsaved_run(&mut self) {
+        let is_unsaved = !self.common().address_bar.holds_run() && self.is_changed();
+        unsaved_work::set(Unsaved::Run, is_unsaved);
     }
 
     /// Writes a change that the user has made into the address, so that a reload keeps it. Returns

@@ -77,8 +77,9 @@ impl RunPage {
     pub(super) fn fragment_of_question(&self, question: &str) -> Option<String> {
         let mut run = self.lab.read(fragment_of)?;
         let question = ["&ask=", question].concat();
-        // A comparison is about the run itself, so its link cannot do without it.
-        if run.len() + question.len() > link::LENGTH_MAX && self.screen.comparison().is_none() {
+        // A comparison is about the run itself, and a changed run must not seem to be kept.
+        let needs_run = self.screen.comparison().is_some() || self.is_changed();
+        if run.len() + question.len() > link::READ_CHARS_MAX && !needs_run {
             run = ["p=", self.lab.read(Session::protocol)].concat();
         }
         Some(run + &question)

@@ -90,7 +90,7 @@ impl RunPage {
             unsaved_work::set(Unsaved::Run, has_work && self.fragment().is_none());
             return false;
         }
-        unsaved_work::set(Unsaved::Run, false);
+        self.note_unsaved_run();
         left_runs::write_missing_links();
         self.lab.take_change() && self.keep_change()
     }
