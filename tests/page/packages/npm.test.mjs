@@ -88,10 +88,13 @@ test("the npm package", async (t) => {
     await page.getByText("npx faultline-site FOLDER").waitFor();
   });
 
-  await t.test("copies over its own site, and never over another page", async () => {
+  await t.test("copies over its own site, and never over another file", async () => {
     await shell(folder, "npx faultline-site public/faultline");
     await assert.rejects(shell(folder, "npx faultline-site public"), { code: 1 });
     assert.ok((await readFile(join(folder, "public/index.html"), "utf8")).startsWith(HEAD));
+    await shell(folder, "mkdir static && echo own > static/service-worker.js");
+    await assert.rejects(shell(folder, "npx faultline-site static"), { code: 1 });
+    assert.equal(await shell(folder, "ls static; cat static/*"), "service-worker.js\nown\n");
     await assert.rejects(shell(folder, "npx faultline-site"), { code: 2 });
   });
   assert.deepEqual(pageErrors, []);
