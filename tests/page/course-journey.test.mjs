@@ -41,6 +41,10 @@ async function putTogether(page) {
   await search.fill("gossip");
   await button(page, /^Add: Gossip Concept/).press("Enter");
   const buffer = Buffer.from(JSON.stringify(OWN_STORY));
+  const misspelt = Buffer.from(String(buffer).replace('"field":"role"', '"field":"current-term"'));
+  await page.getByLabel("Add a file…")
+    .setInputFiles({ name: "misspelt.json", mimeType: "", buffer: misspelt });
+  await page.getByRole("alert").getByText("has a misspelt value").waitFor();
   await page.getByLabel("Add a file…").setInputFiles({ name: "own.json", mimeType: "", buffer });
   await button(page, "Move up: Our own election").press("Enter");
   for (const key of ["Enter", "Space", "Alt+ArrowUp", "Enter"]) await page.keyboard.press(key);

@@ -1,15 +1,14 @@
 //! `faultline check`.
 
-use crate::network_option;
 use crate::option_values::{cores, seeds, threads, time};
 use crate::out::{CliError, ExitStatus, Out, print_to_stderr, unexpected};
-use crate::parallel;
 use crate::progress::{Count, Progress};
 use crate::scenario_source::{self, ScenarioChanges};
+use crate::{network_option, parallel, run};
 use faultline_lab::chaos::{
     ExtremeRun, Finding, promises_linearizability, random_scenario, with_clients,
 };
-use faultline_lab::{BrokenProperty, HeadlessRun, Scenario, Time, link};
+use faultline_lab::{BrokenProperty, Error, HeadlessRun, Scenario, Time, code, link};
 use lexopt::{Arg, Parser, ValueExt};
 use std::ops::{ControlFlow, RangeInclusive};
 
@@ -39,7 +38,8 @@ scenario itself.
   --json              print the result as a JSON object
 
 Exit code: 0 nothing broke, 1 a property broke (or a history is not linearizable), 2 bad input, 3 a
-run was too long to be checked, its script cannot be played, or no client read or wrote data.
+run was too long to be checked, its script cannot be played, the verdict on its program is unknown,
+or no client read or wrote data.
 ";
 
 /// How many steps the check of a history takes at most: a few seconds.
@@ -193,7 +193,7 @@ impl SeedSearch {
 
     /// Finds errors in the scenario before the search begins. With random faults its own inputs
     /// are gone by now: they may name nodes that `--set` removes.
-    fn validate(&self) -> Result<(), faultline_lab::Error> {
+    fn validate(&self) -> Result<(), Error> {
         match self.scenario_for(*self.seeds.start()) {
             // A script may fit other seeds than the first.
             Err(_) if self.scenario.script().is_some() && self.scenario.check().is_ok() => Ok(()),
@@ -206,7 +206,7 @@ impl SeedSearch {
     }
 
     /// The scenario to play under a seed.
-    fn scenario_for(&self, seed: u64) -> Result<Scenario, faultline_lab::Error> {
+    fn scenario_for(&self, seed: u64) -> Result<Scenario, Error> {
         match self.chaos {
             true if self.extremes => Ok(ExtremeRun::of(&self.scenario, seed)?.scenario),
             true if self.linearizable => {
@@ -222,7 +222,7 @@ impl SeedSearch {
     }
 
     /// The failure under a seed, if there is one, and how many operations the clients called.
-    fn check_seed(&self, seed: u64) -> Result<(Option<Failure>, usize), faultline_lab::Error> {
+    fn check_seed(&self, seed: u64) -> Result<(Option<Failure>, usize), Error> {
         if self.extremes {
             let run = ExtremeRun::of(&self.scenario, seed)?;
             return Ok(match run.check()?.0 {
@@ -241,6 +241,10 @@ impl SeedSearch {
         } else {
             recording.first_broken(self.end_of(&scenario))?
         };
+        let program = broken.is_none().then(|| code::report_of_run(&recording)).flatten();
+        if let Some(reason) = program.as_ref().and_then(run::why_unknown) {
+            return Err(Error::new(reason));
+        }
         Ok((broken.map(|broken| Failure { seed, broken, scenario }), recording.calls()))
     }
 

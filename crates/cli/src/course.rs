@@ -5,7 +5,9 @@ use crate::file_kind::{self, Kind};
 use crate::option_values::text;
 use crate::out::{CliError, ExitStatus, Out, print_to_stderr, unexpected};
 use crate::{assignment, page, scenario_source};
-use faultline_lab::course::{Course, CourseFile, FileKind, Item, ItemKind, Mode, scorm_package};
+use faultline_lab::course::{
+    Course, CourseFile, FileKind, Item, ItemKind, KEY_EVENTS_MAX, Mode, scorm_package,
+};
 use faultline_lab::{Error, Scenario, link, nearest_first};
 use lexopt::{Arg, Parser, ValueExt};
 
@@ -23,8 +25,8 @@ writes a link or a file instead.
 
 The link and the files leave out the hidden runs and the solution of a programming assignment.
 
-Exit code: 0 success; 1 your solution of an assignment fails a run; 2 bad input, or --html or
---scorm when the program was built without the page.
+Exit code: 0 success; 1 your solution of an assignment fails a run, or a question of your own story
+has no right answer; 2 bad input, or --html or --scorm when the program was built without the page.
 ";
 
 /// Ends the help of each command that takes a course.
@@ -64,7 +66,7 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     html.iter().chain(&scorm).try_for_each(|file| out.files.check(file))?;
     let course = find(&name)?;
     check_concepts(&course)?;
-    if !assignment::check_solutions(&course)? {
+    if !check_questions(&course)? || !assignment::check_solutions(&course)? {
         return Ok(ExitStatus::Broken);
     }
     let course = if with_solutions { solutions_of(course)? } else { course };
@@ -90,6 +92,18 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
         list(&course, out)?;
     }
     Ok(ExitStatus::Success)
+}
+
+/// Prints the questions of its own stories that have no right answer. Returns whether it has none.
+fn check_questions(course: &Course) -> Result<bool, CliError> {
+    let (mut are_answered, mut events_left) = (true, KEY_EVENTS_MAX);
+    for (number, item) in (1..).zip(course.items()) {
+        for reason in item.unanswered_questions(&mut events_left)? {
+            print_to_stderr(&format!("item {number}: {reason}"));
+            are_answered = false;
+        }
+    }
+    Ok(are_answered)
 }
 
 fn solutions_of(course: Course) -> Result<Course, CliError> {

@@ -37,8 +37,9 @@ standard error which inputs had no effect and which properties broke. A scenario
                       faultline linearize --model register FILE (--model kv if they append);
                       - is the standard output, and needs --log none
 
-Exit code: 0 nothing broke, 1 a property broke or an expectation of the scenario did not come true,
-2 bad input, 3 nothing broke, but the run reached its maximum length before its end.
+Exit code: 0 nothing broke; 1 a property broke, an expectation of the scenario did not come true, or
+a question has no right answer; 2 bad input; 3 nothing broke, but the run reached its maximum length
+before its end, or the verdict on its program is unknown.
 A script gives 0 if its expectations hold and any violation was expected, and 2 if one of its lines
 cannot happen.
 ";
@@ -103,6 +104,8 @@ struct Options {
     states: bool,
     explains: bool,
     until: Time,
+    /// Whether the run is only a part of the scenario, so that later expectations do not count.
+    is_partial: bool,
     history: Option<String>,
 }
 
@@ -149,7 +152,7 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
         scenario_source::not_a_script(&scenario, "--seed")?;
     }
     // A reader who has intervened has left the story, and the run ends where they stopped.
-    let is_left = scenario.inputs.iter().any(|input| input.after.is_some());
+    let is_left = scenario_source::has_left_story(&scenario);
     let mut story_end = if is_left { Time::ZERO } else { scenario.story_end().unwrap_or_default() };
     swarm.apply_to(&mut scenario)?;
     changes.apply_to(&mut scenario)?;
@@ -166,7 +169,10 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
         Explainer::check(&scenario, prints_json)?;
     }
     // A story that was shared from the page records only how far its author had read it.
-    let until = until.or(scenario.until_us).unwrap_or(scenario.default_end().max(story_end));
+    let expected = scenario.expect.iter().filter(|_| !is_left).map(|expected| expected.at_us);
+    let end = expected.fold(scenario.default_end().max(story_end), Time::max);
+    let is_partial = is_left || until.is_some();
+    let until = until.or(scenario.until_us).unwrap_or(end);
     if scenario.is_swarm() {
         if states || history.is_some() {
             return Err(CliError::bad_input(
@@ -176,7 +182,7 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
         return run_swarm::play(&scenario, format, until, out);
     }
     crate::picture_warnings::of_view(&scenario)?;
-    let options = Options { format, states, explains, until, history };
+    let options = Options { format, states, explains, until, is_partial, history };
     play(&scenario, &options, out)
 }
 
@@ -240,7 +246,7 @@ fn play(scenario: &Scenario, options: &Options, out: &mut Out) -> Result<ExitSta
     }
     // The report comes after the log, and is printed though the reader of the log has closed it.
     out.end(ExitStatus::Success)?;
-    let status = report(scenario, recording, options.until, &broken, too_long.as_ref());
+    let status = report(scenario, recording, options, &broken, too_long.as_ref());
     if let Some(warning) = warning.filter(|_| !broken.is_empty()) {
         print_to_stderr(&warning.blame);
     }
@@ -251,7 +257,7 @@ fn play(scenario: &Scenario, options: &Options, out: &mut Out) -> Result<ExitSta
 fn report(
     scenario: &Scenario,
     recording: &HeadlessRun,
-    until: Time,
+    options: &Options,
     broken: &[BrokenProperty],
     too_long: Option<&faultline_lab::Error>,
 ) -> ExitStatus {
@@ -259,34 +265,56 @@ fn report(
     let last = events.checked_sub(1).and_then(|last| recording.log().get(last));
     let until = match (too_long, last) {
         (Some(_), Some(last)) => last.time,
-        _ => until,
+        _ => options.until,
     };
     print_to_stderr(&format!("{events} events up to {until} s"));
     scenario_source::warn_about_inputs(recording);
     for BrokenProperty { property, at, event, text } in broken {
         print_to_stderr(&format!("{property} broke at {at} s in event {event}: {text}"));
     }
-    code::report_of_run(recording).iter().for_each(print_details);
-    let reached = |expected: &&faultline_lab::scenario::Expectation| expected.at_us <= until;
-    let mut scenario = scenario.clone();
-    scenario.expect = scenario.expect.iter().filter(reached).cloned().collect();
-    let unmet_expectations = recording.unmet_expectations(&scenario);
+    let program = code::report_of_run(recording);
+    let unknown = program.as_ref().and_then(why_unknown).inspect(|text| print_to_stderr(text));
+    program.iter().for_each(print_details);
+    let is_whole = !options.is_partial && too_long.is_none();
+    let unmet_expectations = unmet_expectations(scenario, recording, until, is_whole);
     for unmet in &unmet_expectations {
         print_to_stderr(&format!("an expectation did not come true: {unmet}"));
     }
+    let is_answered = scenario_source::check_answers(scenario, recording, until);
     if let Some(error) = too_long {
         print_to_stderr(&format!("{error}; the rest is not played"));
     }
     // Within its script, a violation is a failure only if no line expects it.
-    let script = scenario_source::played_script(&scenario);
+    let script = scenario_source::played_script(scenario);
     let end = script.as_ref().and_then(|it| it.scenario.as_ref()).map(Scenario::default_end);
     let is_met = script.as_ref().is_none_or(script::Played::is_met)
         && broken.iter().all(|broken| Some(broken.at) <= end);
-    match (is_met && unmet_expectations.is_empty(), too_long) {
+    let is_undecided = too_long.is_some() || unknown.is_some();
+    match (is_met && is_answered && unmet_expectations.is_empty(), is_undecided) {
         (false, _) => ExitStatus::Broken,
-        (true, Some(_)) => ExitStatus::Undecided,
-        (true, None) => ExitStatus::Success,
+        (true, true) => ExitStatus::Undecided,
+        (true, false) => ExitStatus::Success,
     }
+}
+
+/// If the run is whole, an expectation that is due after its end can never come true.
+fn unmet_expectations(
+    scenario: &Scenario,
+    recording: &HeadlessRun,
+    until: Time,
+    is_whole: bool,
+) -> Vec<String> {
+    let mut reached = scenario.clone();
+    reached.expect.retain(|expected| expected.at_us <= until);
+    let late = scenario.expect.iter().filter(|expected| is_whole && expected.at_us > until);
+    let late = late.map(|it| format!("it is due at {} s, but the run ends at {until} s", it.at_us));
+    recording.unmet_expectations(&reached).into_iter().chain(late).collect()
+}
+
+/// Why a program has no verdict, although its test has ended.
+pub(crate) fn why_unknown(report: &code::Report) -> Option<String> {
+    let is_unknown = report.is_final && report.validity == code::Validity::Unknown;
+    is_unknown.then(|| format!("the verdict is unknown: {}", report.summary))
 }
 
 /// What the first finding about a program shows, and the remarks of the checker.

@@ -6,7 +6,7 @@ use crate::option_values::{set, text};
 use crate::out::{CliError, ExitStatus, print_to_stderr, shorten_lines};
 use faultline_lab::ask::{StartWarning, start_warning};
 use faultline_lab::diagram::{self, Diagram};
-use faultline_lab::{Error, HeadlessRun, Scenario, ScenarioFile, link, script};
+use faultline_lab::{Error, HeadlessRun, Scenario, ScenarioFile, Time, link, script};
 use lexopt::Parser;
 use std::fs::File;
 use std::io::Read;
@@ -188,6 +188,25 @@ pub(crate) fn from_link(text: &str) -> Result<Scenario, CliError> {
 /// Says so if no correct run leads to the disks with which the scenario starts.
 pub(crate) fn warn_about_start(scenario: &Scenario) -> Option<StartWarning> {
     start_warning(scenario).inspect(|it| print_to_stderr(&format!("warning: {}", it.text)))
+}
+
+/// Prints the questions up to this time that the run does not answer. Returns whether it has none.
+pub(crate) fn check_answers(scenario: &Scenario, run: &HeadlessRun, until: Time) -> bool {
+    let questions = scenario.steps.iter().filter_map(|step| step.question.as_ref());
+    let is_followed = !has_left_story(scenario);
+    let mut are_answered = true;
+    for question in questions.filter(|question| is_followed && question.decided_at() <= until) {
+        if let Some(reason) = run.why_unanswered(question) {
+            print_to_stderr(&reason);
+            are_answered = false;
+        }
+    }
+    are_answered
+}
+
+/// Whether a reader has intervened, so that the story and the expectations are about another run.
+pub(crate) fn has_left_story(scenario: &Scenario) -> bool {
+    scenario.inputs.iter().any(|input| input.after.is_some())
 }
 
 /// Names the inputs that have changed nothing in a run.

@@ -24,8 +24,8 @@ A run without a story gets up to about twelve steps from its journal.
                       Letter; - is the standard output
   --answers           end the handout with a page of answers and hints
 
-Exit code: 0 success, 1 an expectation of a script did not come true, 2 bad input, 3 the run reaches
-its maximum length before the story ends.
+Exit code: 0 success, 1 an expectation of a script did not come true or a question has no right
+answer, 2 bad input, 3 the run reaches its maximum length before the story ends.
 ";
 
 pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, CliError> {
@@ -67,6 +67,9 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
         return Ok(ExitStatus::Success);
     }
     let Some(recording) = play(&scenario, end)? else { return Ok(ExitStatus::Undecided) };
+    if !scenario_source::check_answers(&scenario, &recording, end) {
+        return Ok(ExitStatus::Broken);
+    }
     picture_warnings::of_view(&scenario)?;
     picture_warnings::of_targets(&scenario, |_| true, STAGE_SIZE)?;
     write_steps(&scenario, &recording, events, out)?;
@@ -93,8 +96,11 @@ fn write_handout(
         print_to_stderr(&format!("{reason}; nothing is written"));
         return Ok(ExitStatus::Undecided);
     }
-    if let Some(end) = scenario.story_end().filter(|_| !scenario.is_swarm()) {
-        play(scenario, end)?;
+    if let Some(end) = scenario.story_end().filter(|_| !scenario.is_swarm())
+        && let Some(recording) = play(scenario, end)?
+        && !scenario_source::check_answers(scenario, &recording, end)
+    {
+        return Ok(ExitStatus::Broken);
     }
     picture_warnings::of_view(scenario)?;
     picture_warnings::of_targets(scenario, |_| true, STAGE_SIZE)?;

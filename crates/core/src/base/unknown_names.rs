@@ -26,7 +26,7 @@ pub fn nearest_first<T: AsRef<str>>(wanted: &str, known: &[T]) -> String {
 
 /// How many letters must be inserted, deleted, replaced or swapped with the next to turn one text
 /// into the other ("optimal string alignment").
-fn distance(one: &str, other: &str) -> usize {
+pub(crate) fn distance(one: &str, other: &str) -> usize {
     let (one, other): (Vec<char>, Vec<char>) = (one.chars().collect(), other.chars().collect());
     let mut rows = vec![vec![0; other.len() + 1]; one.len() + 1];
     for i in 0..=one.len() {

@@ -1,6 +1,7 @@
 //! A scenario that is played, and what can be read from it: sentences, scenes, causes, tables.
 //! It never knows a user: no commands, no tempo, no undo.
 
+mod answer_check;
 pub(crate) mod branch_run;
 pub(crate) mod broken_properties;
 pub(crate) mod causes;

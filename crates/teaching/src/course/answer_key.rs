@@ -79,6 +79,27 @@ impl AnswerKey {
     }
 }
 
+impl Item {
+    /// The questions of an own story that its run does not answer, each with the reason. The events
+    /// that are played for this are taken from `events_left`.
+    ///
+    /// # Errors
+    /// If the story cannot be played.
+    pub fn unanswered_questions(&self, events_left: &mut u32) -> Result<Vec<String>, Error> {
+        let has_questions = |story: &&Scenario| self.questions() > 0 && !story.is_swarm();
+        let Some(story) = self.own_scenario().filter(has_questions) else { return Ok(Vec::new()) };
+        let mut run = HeadlessRun::begin(story, true)?;
+        let events_max = TASK_EVENTS_MAX.min(*events_left);
+        let questions = story.steps.iter().filter_map(|step| step.question.as_ref());
+        let found = Vec::from_iter(questions.filter_map(|question| {
+            decide(&mut run, question, story.until_us, events_max)?;
+            run.why_unanswered(question)
+        }));
+        *events_left = events_left.saturating_sub(run.log().len());
+        Ok(found)
+    }
+}
+
 fn decide(
     run: &mut HeadlessRun,
     question: &Question,

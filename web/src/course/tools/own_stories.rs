@@ -11,7 +11,7 @@ use crate::course::parts::{button, card, file_button, typed};
 use crate::glossary;
 use crate::opening::drafts::{self, Content, Draft};
 use crate::opening::scenario_loading::LoadOutcome;
-use faultline_lab::course::Item;
+use faultline_lab::course::{Item, KEY_EVENTS_MAX};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -127,8 +127,12 @@ impl Origin {
                 read(&request).await?
             }
         };
+        let (item, mut events_left) = (Item::story_or_own(scenario).map_err(text)?, KEY_EVENTS_MAX);
+        if let Some(reason) = item.unanswered_questions(&mut events_left).map_err(text)?.pop() {
+            return Err(reason);
+        }
         // An item is stored and opened by its link, so what does not fit into one is refused now.
-        Item::from_link(&Item::story_or_own(scenario).map_err(text)?.link()).map_err(text)
+        Item::from_link(&item.link()).map_err(text)
     }
 }
 
