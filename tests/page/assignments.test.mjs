@@ -113,9 +113,9 @@ slowTest("an assignment earns points by run, and only the teacher has its secret
   await drop(other.page, { "eve.toml": forged }, ".course-grades");
   await other.page.getByText("This course file was not used").waitFor();
   await other.page.getByRole("cell", { name: "5 of 7" }).first().waitFor();
-  const files = { "eve.toml": forged, "week.toml": teachers, "ann.txt": receipt };
+  const files = { "eve.toml": forged, "ann.txt": receipt };
   await drop(other.page, files, ".course-page");
-  await other.page.getByText("There are several course files").first().waitFor();
+  await other.page.getByText("Drop your own file first").first().waitFor();
   assertOnlyStudentsCopy(other.page.url());
   assert.doesNotMatch(await other.page.evaluate(() => JSON.stringify(localStorage)), /SECRET/);
   assert.deepEqual([...pageErrors, ...other.pageErrors], []);

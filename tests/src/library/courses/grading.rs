@@ -148,10 +148,14 @@ fn a_file_that_cannot_be_graded_is_named_and_the_others_are_graded() {
         ("<".repeat(Receipt::BYTES_MAX), "it has no line"),
         ("<a".repeat(Receipt::BYTES_MAX), "more than"),
     ];
-    files.iter().for_each(|(file, expected)| book.add(expected, file.as_bytes()));
+    for (number, (file, _)) in files.iter().enumerate() {
+        book.add(&format!("{number}.txt"), file.as_bytes());
+    }
     book.add("ann.txt", text.as_bytes());
     assert_eq!(book.refused().len(), files.len());
-    book.refused().iter().for_each(|it| assert!(it.reason.contains(&it.file), "{it:?}"));
+    for (refused, (_, expected)) in book.refused().iter().zip(&files) {
+        assert!(refused.reason.contains(expected), "{refused:?}");
+    }
     assert_eq!(book.grades().iter().map(|it| it.score).collect::<Vec<_>>(), [2]);
 }
 

@@ -4,6 +4,7 @@ use super::{Given, report, roster, teachers_copy};
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
 use crate::browser::clock::{end_of_task, now_ms};
+use crate::browser::unsaved_work::{self, Unsaved};
 use crate::course::files::{NamedFile, named};
 use crate::course::parts::{button, file_button, folder_button, item_title, save, typed};
 use crate::course::shelf::OpenCourse;
@@ -40,6 +41,9 @@ impl Grading {
     fn take(&mut self, file: &NamedFile, bytes: &[u8]) {
         if FileKind::of(bytes) != FileKind::Course {
             let graded = self.book.grade(&file.name, bytes);
+            if graded.source().is_some() {
+                unsaved_work::set(Unsaved::Grades, true);
+            }
             self.graded.push((file.clone(), graded.source().cloned()));
             return self.book.add_graded(graded);
         }
@@ -63,6 +67,7 @@ impl Grading {
     fn remove(&mut self, row: &[ReceiptFile]) {
         self.book.remove(row);
         self.graded.retain(|(_, source)| source.as_ref().is_none_or(|it| !row.contains(it)));
+        unsaved_work::set(Unsaved::Grades, self.graded.iter().any(|(_, source)| source.is_some()));
     }
 }
 
@@ -80,6 +85,7 @@ fn with_grading<R>(work: impl FnOnce(&mut Grading) -> R) -> Option<R> {
 /// Begins with an empty table.
 fn begin(open: &OpenCourse) -> Result<(), String> {
     GRADING.set(None);
+    unsaved_work::set(Unsaved::Grades, false);
     let book = Gradebook::new(Course::clone(open)).map_err(|error| error.to_string())?;
     GRADING.set(Some(Grading {
         open: open.clone(),
@@ -184,10 +190,12 @@ impl Component for Grades {
             Msg::Save => {
                 let csv = with_grading(|grading| grading.book.to_csv_file()).unwrap_or_default();
                 save(&file_name(open.title(), ".grades.csv"), &csv, send);
+                unsaved_work::set(Unsaved::Grades, false);
             }
             Msg::SaveImport => {
                 if let Some(Ok(import)) = with_grading(|grading| grading.book.to_import()) {
                     save(&file_name(open.title(), ".import.grades.csv"), &import.csv, send);
+                    unsaved_work::set(Unsaved::Grades, false);
                 }
             }
             Msg::Clear => self.problem = begin(open).err(),
