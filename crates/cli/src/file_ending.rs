@@ -4,11 +4,11 @@
 use crate::out::{CliError, print_to_stderr};
 use std::path::Path;
 
-/// The endings of pictures and films, other than those for which `draw` has only a warning.
+/// The endings of the pictures and films that `draw` does not write.
 const REFUSED_FOR_PICTURES: &str =
-    "webp avif apng bmp tif tiff ico heic eps ps emf wmf svgz mp4 webm mov";
+    "jpg jpeg webp avif apng bmp tif tiff ico heic eps ps emf wmf svgz mp4 webm mov";
 /// With those, the endings that promise a format. Any other, such as `.txt`, promises none.
-const OTHER_ENDINGS: &str = "svg pdf png gif jpg jpeg html htm json jsonl ndjson toml yaml yml \
+const OTHER_ENDINGS: &str = "svg pdf png gif html htm json jsonl ndjson toml yaml yml \
                              edn xml csv tsv xls xlsx ods docx pptx tex md zip gz";
 
 /// What a command writes.

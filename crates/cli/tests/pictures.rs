@@ -57,7 +57,7 @@ fn a_log_that_begins_with_a_snapshot_stands_under_its_own_indexes() {
 
 #[test]
 fn a_file_that_is_named_like_another_format_is_said_to_be_svg() {
-    let path = std::env::temp_dir().join(format!("faultline-{}.JPG", std::process::id()));
+    let path = std::env::temp_dir().join(format!("faultline-{}.HTML", std::process::id()));
     let said =
         faultline(&["draw", "echo", "--at", "1ms", "-o", path.to_str().expect("it is text")]);
     assert!(said.code == 0 && said.stderr.contains("the picture is SVG"), "{}", said.stderr);
@@ -66,7 +66,7 @@ fn a_file_that_is_named_like_another_format_is_said_to_be_svg() {
 
 #[test]
 fn a_picture_format_that_is_not_written_is_refused() {
-    for name in ["refused.mp4", "refused.WEBP", "refused.eps"] {
+    for name in ["refused.jpg", "refused.mp4", "refused.WEBP", "refused.eps"] {
         let file = format!("{}/{name}", env!("CARGO_TARGET_TMPDIR"));
         let said = faultline(&["draw", "raft", "--at", "1s", "-o", &file]);
         assert!(said.code == 2 && said.stderr.contains(".svg or .pdf"), "{}", said.stderr);
