@@ -7,13 +7,14 @@ open in it; `notebook.js` puts the two together.
 import hashlib
 import html
 import json
+import os
 import re
 import sys
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from ._program import Call, Scenario
+from ._program import Call, FaultlineError, Scenario
 from ._results_file import FileName
 
 # Where the single file says what it opens. The JSON has no `<`.
@@ -31,13 +32,22 @@ _carriers: dict[str, tuple[str, int]] = {}
 class View:
     """A scenario or a course in the page, as `show` returns it."""
 
-    def __init__(self, file: str, height: int | None, standalone: bool) -> None:
+    def __init__(
+        self, file: str, height: int | None, standalone: bool, source: str | None = None
+    ) -> None:
+        self._source = source
         self._file, self._height, self._standalone = file, height, standalone
         self._shown_in: int | None = None
 
     def save(self, file: FileName) -> None:
-        """Writes one HTML file, which opens from disk and without a network."""
-        Path(file).write_bytes(self._file.encode())
+        """Writes one HTML file, which opens from disk and without a network.
+
+        Raises `FaultlineError` if that would replace the file of the scenario.
+        """
+        path, source = Path(file), self._source
+        if source and os.path.exists(source) and path.exists() and path.samefile(source):
+            raise FaultlineError(f"{file}: writing it would replace the input; name another file")
+        path.write_bytes(self._file.encode())
 
     def __repr__(self) -> str:
         return "<faultline.View: a notebook shows it, and save() writes it to a file>"
@@ -99,8 +109,9 @@ def show(
         defaults["sliders"] = sliders if isinstance(sliders, str) else ",".join(sliders)
     chosen = {**defaults, **(options or {})}.items()
     query = "&".join(f"{name}={int(it) if isinstance(it, bool) else it}" for name, it in chosen)
-    file = Call.of("open", scenario, ["--out=-", f"--options={query}"]).run(warn=True)
-    view = View(file.decode(), height, standalone)
+    call = Call.of("open", scenario, ["--out=-", f"--options={query}"])
+    source = None if call.contents is None else os.path.abspath(call.name)
+    view = View(call.run(warn=True).decode(), height, standalone, source)
     if _kernel_shell() is not None:
         view._ipython_display_()
     return view

@@ -171,6 +171,13 @@ class Notebooks(InFolder):
         view.save(self.file)
         self.assertIn('"title":"A write behind a partition"', self.file.read_text("utf-8"))
 
+    def test_a_view_does_not_replace_its_scenario(self):
+        story = (EXAMPLES / "story.toml").read_bytes()
+        self.file.write_bytes(story)
+        with self.assertRaisesRegex(faultline.FaultlineError, "would replace"):
+            faultline.show(self.file).save(f"{self.file.parent}/./{self.file.name}")
+        self.assertEqual(self.file.read_bytes(), story)
+
     def test_one_output_carries_the_page_also_after_its_cell_is_run_again_or_deleted(self):
         shell = SimpleNamespace(kernel=None, display_pub=mock.Mock())
         publish = shell.display_pub.publish
