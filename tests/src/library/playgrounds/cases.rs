@@ -13,7 +13,7 @@ const N2: NodeId = NodeId(1);
 const N3: NodeId = NodeId(2);
 
 /// A scenario of `tests/cases/`.
-fn case(name: &str) -> Scenario {
+pub(super) fn case(name: &str) -> Scenario {
     let path = format!("{}/cases/{name}.toml", env!("CARGO_MANIFEST_DIR"));
     let keys: toml::Table =
         toml::from_str(&std::fs::read_to_string(path).expect(name)).expect(name);

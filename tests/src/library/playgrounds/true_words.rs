@@ -200,5 +200,5 @@ fn a_split_vote_is_named() {
     assert!(text.contains("term 1") && text.contains("the 3 that it takes"), "{text}");
 
     let has_winner = scripted("raft A B C; cut off C; A times out; C times out; heal");
-    assert_eq!(lines(&has_winner, "split"), []);
+    assert_eq!(lines(&has_winner, "vote is split"), []);
 }

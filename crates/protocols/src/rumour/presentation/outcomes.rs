@@ -24,7 +24,6 @@ struct Site {
     knows: bool,
     spreads: bool,
     is_down: bool,
-    stopped_at: Option<Time>,
 }
 
 pub(crate) fn outcomes(now: &Now<'_>) -> Vec<Sentence> {
@@ -42,7 +41,7 @@ pub(crate) fn outcomes(now: &Now<'_>) -> Vec<Sentence> {
             if let Fault::Crash(node) = *fault {
                 let knows = has_saved(now, node, &notes[index..], later)
                     .unwrap_or(sites[node.index()].knows);
-                sites[node.index()] = Site { knows, is_down: true, ..Site::default() };
+                sites[node.index()] = Site { knows, spreads: false, is_down: true };
             } else if let Fault::LostDisk(node) = *fault {
                 sites[node.index()].knows = false;
             } else if let Fault::Restart(node) = *fault {
@@ -55,8 +54,8 @@ pub(crate) fn outcomes(now: &Now<'_>) -> Vec<Sentence> {
             continue;
         }
         let (spreads, stops) = (HEARS.contains(&noted.kind), STOPS.contains(&noted.kind));
-        let (knows, stopped_at) = (noted.kind != note::IGNORES_DISK, stops.then_some(noted.time));
-        sites[noted.node.index()] = Site { knows, spreads, is_down: false, stopped_at };
+        let knows = noted.kind != note::IGNORES_DISK;
+        sites[noted.node.index()] = Site { knows, spreads, is_down: false };
         let listed = &sites[..count.min(sites.len())];
         if spreads && listed.iter().all(|site| site.knows || site.is_down) {
             facts.push(fact("all-have-heard", noted, listed));
@@ -95,23 +94,23 @@ fn has_saved(
     keeps_disk.then(|| next.map_or(knows(now, site), |noted| STARTS.contains(&noted.kind)))
 }
 
-/// The last site that was spreading the rumour has stopped. That is the end once no message can
-/// take the rumour any further.
+/// The last site that was spreading the rumour has stopped. That is the end once the messages of
+/// that moment have arrived or are lost, and have taken the rumour no further.
 fn end(now: &Now<'_>, stop: Noted, later: &[Noted], sites: &[Site]) -> Option<Sentence> {
     let next = later.iter().find(|noted| HEARS.contains(&noted.kind));
     let is_saving = || now.around.writing.iter().any(|site| knows(now, *site));
     if next.map_or_else(is_saving, |noted| noted.kind == note::LEARNS) {
         return None;
     }
-    let may_spread_it = |journey: &Journey| {
-        let Some(site) = sites.get(journey.to.index()) else { return false };
-        let is = |kinds: [Message; 2]| kinds.map(|kind| kind as u8).contains(&journey.kind);
-        (is([Message::Push, Message::PullReply]) && !site.knows)
-            || (is([Message::Pull, Message::WasNew]) && site.stopped_at == Some(stop.time))
+    // A message may wait at a paused site for ever, so it counts only if it has news for that.
+    let is_awaited = |journey: &Journey| {
+        let has_rumour = [Message::Push as u8, Message::PullReply as u8].contains(&journey.kind);
+        let is_news = has_rumour && sites.get(journey.to.index()).is_some_and(|site| !site.knows);
+        is_news || !now.around.paused.contains(&journey.to)
     };
     let mut sentence = fact("last-stopped", stop, sites);
     sentence.awaited = now.past.journeys_at(stop.time);
-    sentence.awaited.retain(may_spread_it);
+    sentence.awaited.retain(is_awaited);
     // Until the last of these messages has arrived, a client may start the rumour again, and a
     // fault or a change of the list may change the count.
     let Some(last) = sentence.awaited.iter().filter_map(|journey| Some(journey.end?.0)).max()

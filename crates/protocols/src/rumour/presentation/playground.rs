@@ -133,11 +133,14 @@ fn crashes(now: &Now<'_>, epidemic: &Epidemic, down: &Outage) -> Vec<Sentence> {
         None if !epidemic.is_alive => Some("down-silent"),
         None => epidemic.is_spreading(now).then_some("down-replaced"),
     };
+    // A site that has left the list stays infective until its next round.
+    let infective = now.nodes().filter(|(_, node, _)| node.is_some_and(|it| it.is_infective()));
+    let infective = infective.count();
     let sentence = |(id, is_informed): (Option<&'static str>, bool)| {
         let part = down.only(&|site| knows(now, site) == is_informed)?;
         let mut sentence = part.sentence(id?).claim_each(&part.nodes, &|site| state_of(now, site));
         sentence.claims.extend(carrier.clone());
-        Some(sentence.claim(Claim::RoleCount(INFECTIVE, epidemic.spreaders.len())))
+        Some(sentence.claim(Claim::RoleCount(INFECTIVE, infective)))
     };
     [(Some("down-unaware"), false), (of_informed, true)].into_iter().filter_map(sentence).collect()
 }

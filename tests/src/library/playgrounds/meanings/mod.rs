@@ -35,7 +35,7 @@ struct Subject {
     checks: &'static [&'static [Check]],
     /// The values from which the knobs other than switches are drawn.
     sizes: &'static [(&'static str, &'static [u64])],
-    /// Stories and scripts with the sentences that random runs rarely meet.
+    /// Stories, files of `tests/cases/` and scripts with the sentences that are rarely met.
     stories: &'static [&'static str],
     scripts: &'static [&'static str],
 }
@@ -148,9 +148,10 @@ impl Subject {
         tally.record(name, &said, self.verdict(&said));
     }
 
-    /// Plays the examples and so many random runs, and fails if a sentence is false.
+    /// Plays the examples and so many random runs, or twice as many at full length.
     fn compare(&self, seeds: u64) {
-        let runs = runs::of(self, all_iterations("FAULTLINE_SEEDS", seeds));
+        let seeds = all_iterations("FAULTLINE_SEEDS", if IS_FULL { 2 * seeds } else { seeds });
+        let runs = runs::of(self, seeds);
         let tallies = for_each_on_all_cores(&runs, |(name, scenario)| self.play(name, scenario));
         let tally = tallies.into_iter().fold(Tally::default(), Tally::add);
         print_result(&format!("sentences of {}: {}", self.protocol, tally.summary()));
@@ -174,33 +175,34 @@ const RAFT: Subject = Subject {
         ("heartbeat_ms", &[50, 50, 50, 50, 20, 200]),
         ("election_max_ms", &[300, 300, 160]),
     ],
-    stories: &["split-vote", "forgotten-vote", "figure-8-counted", "stale-leader-answers"],
+    stories: &[
+        "split-vote",
+        "forgotten-vote",
+        "figure-8-counted",
+        "stale-leader-answers",
+        "raft/snapshot-never-ends",
+    ],
     scripts: raft_leaders::SCRIPTS,
 };
 
-/// The number of random runs, which is higher with all the tests.
-fn seeds(usual: u64) -> u64 {
-    if IS_FULL { usual } else { usual / 4 }
-}
-
 #[test]
 fn the_sentences_of_raft_agree_with_its_runs() {
-    RAFT.compare(seeds(40));
+    RAFT.compare(40);
 }
 
 #[test]
 fn the_sentences_of_paxos_agree_with_its_runs() {
-    paxos::SUBJECT.compare(seeds(60));
+    paxos::SUBJECT.compare(60);
 }
 
 #[test]
 fn the_sentences_of_gossip_agree_with_its_runs() {
-    gossip::SUBJECT.compare(seeds(60));
+    gossip::SUBJECT.compare(60);
 }
 
 #[test]
 fn the_predictions_of_multi_paxos_agree_with_its_runs() {
-    multipaxos::SUBJECT.compare(seeds(20));
+    multipaxos::SUBJECT.compare(20);
 }
 
 #[test]

@@ -11,8 +11,18 @@ pub(super) const SUBJECT: Subject = Subject {
     protocol: "paxos",
     checks: &[CHECKS],
     sizes: &[("shared", &[0, 0, 0, 1]), ("learners", &[0, 1, 1]), ("retry_ms", &[200, 60])],
-    stories: &["duelling-proposers", "forgotten-promise", "ignored-report", "quorums-wrong"],
-    scripts: &["paxos proposers P, acceptors A B C\nthe disk of B takes 50ms\npropose foo at P"],
+    stories: &[
+        "duelling-proposers",
+        "forgotten-promise",
+        "ignored-report",
+        "quorums-wrong",
+        "shared-ballot",
+    ],
+    scripts: &[
+        "paxos proposers P, acceptors A B C\nthe disk of B takes 50ms\npropose foo at P",
+        "paxos proposers P Q, acceptors A B C\nset omit_report\nset phase2_quorum = 3\n\
+         cut off C\npropose red at P\npropose blue at Q\nexpect a violation",
+    ],
 };
 
 const CHECKS: &[Check] = &[

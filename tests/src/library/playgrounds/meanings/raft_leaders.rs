@@ -33,6 +33,8 @@ pub(super) const CHECKS: &[Check] = &[
 pub(super) const SCRIPTS: &[&str] = &[
     "raft A B C\nA times out\ncut off B\nB times out\ncrash C\nheal\nwrite x=1 at A",
     "raft A B C\nset answer_before_saving\nset disk = 50ms\nA times out\nwrite x=1 at A",
+    "raft A B C\nset need_all_votes\nA times out\npause A",
+    "raft A B C\nA times out\ncut A to B\nB times out",
 ];
 
 pub(super) const COMMITS: &[&str] = &["commits", "commits-alone", "commits-old-term"];

@@ -1,6 +1,7 @@
 //! The runs in which sentences are checked.
 
 use super::Subject;
+use crate::library::playgrounds::cases::case;
 use faultline_kernel::{Damage, KeyedRng, NodeId, RngPurpose, Span, Time};
 use faultline_lab::chaos::random_scenario;
 use faultline_lab::{
@@ -14,7 +15,10 @@ const DISKS_US: [[u64; 2]; 4] = [[0, 0], [0, 0], [1_000, 5_000], [5_000, 60_000]
 
 /// The stories, the scripts and so many random runs of a protocol, each with its name.
 pub(super) fn of(subject: &Subject, seeds: u64) -> Vec<(String, Scenario)> {
-    let story = |id: &&str| (id.to_string(), library_scenario(subject.protocol, id).expect(id));
+    let story = |id: &&str| match id.contains('/') {
+        true => (id.to_string(), case(id)),
+        false => (id.to_string(), library_scenario(subject.protocol, id).expect(id)),
+    };
     let played =
         |text: &&str| (text.replace('\n', "; "), script::play(text).into_scenario().expect(text));
     let random = (0..seeds).map(|seed| (format!("seed {seed}"), random_run(subject, seed)));

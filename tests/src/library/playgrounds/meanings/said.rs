@@ -197,6 +197,8 @@ impl<'a> Said<'a> {
 
 impl Trial {
     pub(super) fn act(&mut self, input: Input<ErasedValue>) -> &mut Self {
+        // An input must be later than all that was played, or a replay would have another order.
+        self.now += Span(1);
         self.run.plan(self.now, input);
         self.run.advance(self.now, WAIT_EVENTS_MAX);
         self
