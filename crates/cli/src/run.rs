@@ -282,7 +282,8 @@ fn report(
     }
     let is_answered = scenario_source::check_answers(scenario, recording, until);
     if let Some(error) = too_long {
-        print_to_stderr(&format!("{error}; the rest is not played"));
+        let reason = error.to_string();
+        print_to_stderr(&format!("{}; the rest is not played", reason.trim_end_matches('.')));
     }
     // Within its script, a violation is a failure only if no line expects it.
     let script = scenario_source::played_script(scenario);

@@ -171,9 +171,9 @@
           - text: n4's election timer runs out.
         - button "Why?"
       - listitem:
-        - button "0.150 s n4 has heard from no leader for 151 ms. It starts an election for term 1 and votes for itself.":
+        - button "0.150 s The election timeout of n4 runs out after 151 ms, because no leader has reset it. n4 starts an election for term 1 and votes for itself.":
           - time: 0.150 s
-          - text: n4 has heard from no leader for 151 ms. It starts an election for term 1 and votes for itself.
+          - text: The election timeout of n4 runs out after 151 ms, because no leader has reset it. n4 starts an election for term 1 and votes for itself.
         - button "Why?"
       - listitem:
         - button "0.160 s n5 receives RequestVote from n4.":

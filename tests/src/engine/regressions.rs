@@ -342,29 +342,34 @@ fn a_moment_between_nowhere_and_the_end_of_time_is_settled() {
     assert_eq!(session.moment(), end);
 }
 
-/// With these rules, a proposer's own acceptor refuses each of its ballots, and it retries at once.
+/// With these rules, the own acceptor of the first proposer refuses each of its ballots at once.
 #[test]
-fn a_node_that_answers_itself_without_end_stops_its_run_and_its_script() {
+fn a_proposer_that_refuses_its_own_ballots_lets_time_pass_between_them() {
     let lines = "paxos A B\nset id_before_round\nset backoff_ms = 0\nset phase1_quorum = 1\n\
-                 propose foo at B\n  Accept is lost\npropose bar at A";
-    let remarks = faultline_lab::script::play(lines).remarks;
-    let is_told = |text: &str| text.contains("A keeps answering its own messages");
-    assert!(remarks.iter().any(|it| it.line == 7 && is_told(&it.text)), "{remarks:?}");
-
-    let parts = json!({
-        "config": { "shared": 1, "id_before_round": 1, "backoff_ms": 0, "phase2_quorum": 3 },
-        "inputs": [
-            { "at_us": 1_000, "do": "crash", "node": "n3" },
-            { "at_us": 2_000, "do": "request", "node": "n2" },
-            { "at_us": 100_000, "do": "request", "node": "n1" },
-        ],
-    });
-    let mut recording = HeadlessRun::begin(&scenario("paxos", &parts), true).expect("it is sound");
-    assert!(!recording.play_until(Time(1_000_000)));
-    assert_eq!(recording.run().head().now(), Time(100_000));
-
-    let mut session = session("paxos", &parts);
-    apply(&mut session, Command::RunTo(Time(1_000_000)));
-    let notice = session.notice().unwrap_or_default();
-    assert!(session.ended() && notice.contains("n1 keeps answering its own"), "{notice}");
+                 propose foo at B\n  Accept is lost\npropose bar at A\nwait 1s";
+    let script = faultline_lab::script::play(lines).into_scenario().expect("it has no error");
+    let with_rule = |rule: &str| {
+        let parts = json!({
+            "config": {
+                "shared": 1, "id_before_round": 1, "backoff_ms": 0, "phase2_quorum": 3, rule: 1,
+            },
+            "inputs": [
+                { "at_us": 1_000, "do": "crash", "node": "n3" },
+                { "at_us": 2_000, "do": "request", "node": "n2" },
+                { "at_us": 100_000, "do": "request", "node": "n1" },
+            ],
+        });
+        scenario("paxos", &parts)
+    };
+    for scenario in [script, with_rule("promise_only_higher"), with_rule("omit_report")] {
+        let mut run = HeadlessRun::begin(&scenario, true).expect("it is sound");
+        assert!(run.play_until(Time(1_000_000)));
+        let is_ballot = |record: &&Record| {
+            (record.kind(), record.node, record.other) == (EventKind::Send, 0, 0)
+                && run.about().messages[usize::from(record.subkind())].id == "prepare"
+        };
+        let times = Vec::from_iter(run.log().iter_from(0).filter(is_ballot).map(|it| it.time.0));
+        let gaps = Vec::from_iter(times.windows(2).map(|pair| pair[1] - pair[0]));
+        assert!(!gaps.is_empty() && gaps.iter().all(|gap| *gap >= 200_000), "{times:?}");
+    }
 }

@@ -259,15 +259,25 @@ fn a_script_can_keep_only_some_lanes() {
     assert_file(lines, &["|Ann|", "|Di|", "|Vote for me, term 1?|"], &["|Bob|", "|Cy|"]);
 }
 
+/// Asserts that a sequence diagram has these labels, each of which may be broken into lines.
+#[track_caller]
+fn assert_labels(lines: &str, labels: &[&str]) {
+    let texts = file(lines, StoryViewKind::Sequence).replace('|', " ");
+    labels.iter().for_each(|label| assert!(texts.contains(label), "no {label} in {texts}"));
+}
+
 #[test]
 fn a_decision_outside_the_pseudocode_has_its_words() {
     let start = "raft P Q R;set check_quorum;P times out;begin";
     let lines = format!("{start};cut Q to P;cut R to P;wait until P is not leader");
-    assert_file(&lines, &["|steps down: no majority replies|"], &[]);
-    assert_file("raft P Q R;set pre_vote;P times out;Q times out", &["|still has a leader|"], &[]);
+    assert_labels(&lines, &["steps down: no majority replies"]);
+    assert_labels(
+        "raft P Q R;set pre_vote;P times out;Q times out",
+        &["times out, and asks first"],
+    );
     let lines = "paxos proposers P Q, acceptors A B C;set leader_ms = 100;crash P;\
                  propose blue at Q;wait 300ms";
-    assert_file(lines, &["|takes over from P|"], &[]);
+    assert_labels(lines, &["takes over from P"]);
 }
 
 #[test]
@@ -285,19 +295,18 @@ fn the_last_message_that_a_node_missed_before_its_timeout_is_drawn() {
 #[test]
 fn a_node_that_comes_back_as_a_new_one_says_so() {
     let start = "swim P Q R;crash Q;P pings Q;P asks R to ping Q;P suspects Q;begin";
-    assert_file(
+    assert_labels(
         &format!("{start};restart Q"),
-        &["|asks to join as generation 2|", "|lists Q as alive in generation 2|"],
-        &[],
+        &["asks to join as generation 2", "lists Q as alive in generation 2"],
     );
-    let lines = "chain servers A B C, master M;write x=1 at A;B loses its disk;restart B";
-    assert_file(lines, &["|finds its disk empty|"], &[]);
-    assert_file("crdt A B;wait 10ms;A loses its disk;restart A", &["takes a new name"], &[]);
+    let lines = "chain servers A B C, master M;write x=1 at A;crash B;B loses its disk;restart B";
+    assert_labels(lines, &["finds its disk empty"]);
+    assert_labels("crdt A B;wait 10ms;crash A;A loses its disk;restart A", &["takes a new name"]);
 }
 
 #[test]
 fn a_proposer_that_has_answered_its_client_no_longer_wants_a_value() {
-    let lines = "paxos P Q R;cut off P;propose green at R";
+    let lines = "paxos P Q R;cut off P;propose green at R;> Q and R choose green.;expect R has learned green";
     let texts = file(lines, StoryViewKind::Graph);
     assert!(texts.contains("learned") && !texts.contains("want"), "{texts}");
     let start = "paxos proposers P, acceptors A B C;propose green at P";

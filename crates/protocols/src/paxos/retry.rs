@@ -29,6 +29,15 @@ pub(super) fn on_refused(
     }
     proposer.phase = Phase::Preempted { by: from };
     cx.note(|| Note::new(note::IS_PREEMPTED, &[ballot.into(), from.into(), promised.into()]));
+    back_off(node, from, promised, cx);
+}
+
+/// Starts the next ballot after a random time, or at once if that time is zero.
+fn back_off(node: &mut Node, by: NodeId, promised: Ballot, cx: &mut impl Cx<Paxos>) {
+    let Some(proposer) = &mut node.proposer else { return };
+    if variants::proposer::waits_for_timeout(proposer, by, promised, cx) {
+        return;
+    }
     let wait = cx.span(SpanRange::new(Span::ZERO, cx.config().backoff));
     if wait == Span::ZERO {
         prepare::begin(node, cx);

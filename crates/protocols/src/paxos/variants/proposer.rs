@@ -2,7 +2,7 @@
 
 use crate::paxos::protocol_info::note;
 use crate::paxos::{Ballot, Paxos, Proposer, Vote, accept};
-use faultline_kernel::{Cx, Note};
+use faultline_kernel::{Cx, NodeId, Note, Span};
 
 /// How many rounds each proposer has if its id is the first digit of its ballots.
 const ROUNDS: u64 = 1_000_000;
@@ -23,6 +23,23 @@ pub(crate) fn next_ballot(correct: Ballot, proposer: &Proposer, cx: &impl Cx<Pax
     } else {
         correct
     }
+}
+
+/// Whether a preempted proposer leaves its next ballot to the retry timer, which is still running.
+/// If its id comes first, it may be unable to exceed the promise of its own acceptor. Without a
+/// backoff or a slow disk, the two would then answer each other forever while no time passes.
+pub(crate) fn waits_for_timeout(
+    proposer: &Proposer,
+    refused_by: NodeId,
+    promised: Ballot,
+    cx: &impl Cx<Paxos>,
+) -> bool {
+    let takes_no_time = refused_by == cx.me()
+        && cx.config().backoff == Span::ZERO
+        && cx.now() == proposer.waiting_since;
+    takes_no_time
+        && cx.config().changes.id_before_round
+        && next_ballot(proposer.tried, proposer, cx) < promised
 }
 
 /// Whether a promise counts for the present ballot.

@@ -87,7 +87,10 @@ fn card(moment: &Moment<'_>, ballots: &Ballots, id: NodeId) -> Card {
         "acceptor" => acceptor_rows(ballots, id, disk),
         "learner" => Vec::from_iter(node.map(learned)),
         _ => {
-            let details = as_proposer().into_iter().map(Row::detail);
+            // Of the details, the first is shown. Once a value is learned, that is the news.
+            let mut details = as_proposer();
+            details.sort_by_key(|row| row.label.id != Some("learned"));
+            let details = details.into_iter().map(Row::detail);
             acceptor_rows(ballots, id, disk).into_iter().chain(details).collect()
         }
     };
