@@ -5,6 +5,7 @@ use crate::actions::course_place;
 use crate::actions::scenario_request::{Route, ScenarioRequest};
 use crate::actions::user_actions::{Dialog, UserAction};
 use crate::base::lab::Scenario;
+use crate::base::words;
 use crate::browser::page_url::ViewOptions;
 use crate::pages::left_runs::{self, LeftRun};
 use crate::pages::open_from_address::RESUMED;
@@ -38,7 +39,7 @@ impl SwarmPage {
         let left = LeftRun {
             address: link.clone(),
             link,
-            name: way_back::name(swarm.protocol(), swarm.title(), swarm.time()),
+            name: way_back::name(swarm.protocol(), swarm.title(), &words::clock(swarm.time())),
             story_of: if swarm.has_story() { swarm.protocol() } else { "" }.to_owned(),
             has_work: self.is_changed() && !goes_on,
             ..LeftRun::default()
