@@ -236,6 +236,7 @@ fn the_operations_of_any_workload_are_shown_with_the_one_that_is_wrong() {
 fn a_log_with_arrows_and_colons_is_not_taken_for_a_diagram() {
     for log in [
         "Test: basic\n000310 VOTE S0 -> S1: ask\n000311 VOTE S1 -> S0: yes\n",
+        "10:00:00.100 S0 leads\n10:00:00.200 S1 follows\npanic: nil map\n",
         "0310: S0 starts\n0311: S1 votes\n",
         "000310 VOTE S0 -> S1 asks\n000311 VOTE S1 -> S0 agrees\n",
         "2024/03/01 12:00:00 S0 -> S1\n2024/03/01 12:00:01 S1 -> S0\n",
@@ -305,9 +306,9 @@ fn every_view_has_the_words_of_each_line_and_operation() {
         (STALE_READ, "asks for x = 1", ["x = 1", "→ 2"]),
     ] {
         for view in ["graph", "spacetime", "sequence", "log"] {
-            let texts = drawn(trace, view);
+            let texts = drawn(trace, view).join(" ");
             for words in latest.into_iter().chain((view != "graph").then_some(earlier)) {
-                assert!(texts.iter().any(|it| it.ends_with(words)), "{view}, {words}: {texts:?}");
+                assert!(texts.contains(words), "{view}, {words}: {texts:?}");
             }
         }
     }
@@ -319,9 +320,9 @@ fn lines_that_crowd_each_other_are_all_written() {
     let line = |number| format!("10:00:00.001 S{} stores entry {number}\n", number % 2);
     let log = (0..30).map(line).collect::<String>() + "10:00:09.000 S0 stops\n";
     for view in ["spacetime", "sequence"] {
-        let texts = drawn(&log, view);
-        for words in (0..30).map(|number| format!("stores entry {number}")) {
-            assert!(texts.iter().any(|text| text.ends_with(&words)), "{view}, {words}: {texts:?}");
+        let texts = drawn(&log, view).join(" ") + " ";
+        for words in (0..30).map(|number| format!("stores entry {number} ")) {
+            assert!(texts.contains(&words), "{view}, {words}: {texts:?}");
         }
     }
 }

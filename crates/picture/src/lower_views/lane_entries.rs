@@ -27,11 +27,12 @@ pub struct LaneEntry {
     pub words: String,
 }
 
-/// Draws entries at their points, the latest first, between lanes that are `pitch` apart. Returns
-/// those whose words have found no space.
+/// Draws entries at their points, the latest first, between lanes that are `pitch` apart. Their words
+/// avoid the `arrows` if they can. Returns the entries whose words have found no space.
 pub(super) fn draw<'e>(
     drawing: &mut Drawing,
     entries: &[(&'e LaneEntry, Point)],
+    arrows: &[[Point; 2]],
     area: Rect,
     pitch: f32,
 ) -> Vec<&'e LaneEntry> {
@@ -43,14 +44,17 @@ pub(super) fn draw<'e>(
         }
     }
     for &(entry, point) in entries.iter().filter(|(entry, _)| !entry.words.is_empty()) {
-        let mut places = places(point, FONT.measure(&entry.words), area, pitch).into_iter();
-        let is_free = |rect: &Rect| drawing.canvas.is_free(*rect);
-        let Some(rect) = places.find(|rect| area.encloses(*rect) && is_free(rect)) else {
+        let mut places = places(point, FONT.measure(&entry.words), area, pitch);
+        places.retain(|rect| area.encloses(*rect) && drawing.canvas.is_free(*rect));
+        let is_clear = |rect: &&Rect| !arrows.iter().any(|[from, to]| rect.is_crossed(*from, *to));
+        let Some(&rect) = places.iter().find(is_clear).or(places.first()) else {
             unwritten.push(entry);
             continue;
         };
         let canvas = drawing.begin(Role::Label, Id::Event(entry.event));
-        canvas.path([point, Point::new(point.x, rect.centre().y)], Paint::line(Colour::Quiet, 1.0));
+        let edge = Point::new(point.x, point.y.clamp(rect.top, rect.bottom));
+        let rim = point + (edge - point).unit() * RADIUS;
+        canvas.path([rim, edge], Paint::line(Colour::Quiet, 1.0));
         canvas.boxed(rect, 3.0, Paint::area(Colour::Paper));
         canvas.text(rect.centre(), Align::Middle, &entry.words, FONT, Colour::Ink);
         canvas.taken.push(rect);
@@ -62,7 +66,7 @@ pub(super) fn draw<'e>(
 /// lane than to its own, unless the lanes have space for only one row between them.
 fn places(dot: Point, size: Point, area: Rect, pitch: f32) -> Vec<Rect> {
     let tiers = ((pitch / 2.0 - CLEARANCE + 2.0) / TIER) as usize;
-    let sides: &[f32] = if tiers > 0 { &[-1.0, 1.0] } else { &[-1.0] };
+    let sides: &[f32] = if tiers > 0 { &[1.0, -1.0] } else { &[-1.0] };
     let mut places = Vec::new();
     for tier in (0..tiers.max(1)).filter(|_| pitch >= CLEARANCE + TIER) {
         for side in sides {

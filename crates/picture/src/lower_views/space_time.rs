@@ -30,6 +30,8 @@ const BOTTOM: f32 = 26.0;
 const NAMED_PITCH_MIN: f32 = 11.0;
 /// The least height of a row with texts between the lines.
 const ROOMY_PITCH_MIN: f32 = 24.0;
+/// How many of the latest arrows the words of a recording's lines avoid.
+const AVOIDED_ARROWS_MAX: usize = 120;
 /// The outline of the mark of a decision, seen from its point on the line.
 const DIAMOND: [(f32, f32); 4] = [(0., -6.), (6., 0.), (0., 6.), (-6., 0.)];
 
@@ -124,9 +126,7 @@ impl SpaceTimeDiagram {
             let canvas = drawing.begin(role, Id::Event(mark.event));
             layout.draw_event(canvas, mark);
         }
-        let entries = annotations.entries.iter().map(|it| (it, layout.at(it.node, it.time)));
-        let bounds = Rect { right: size.x, ..area };
-        let unwritten = lane_entries::draw(&mut drawing, &Vec::from_iter(entries), bounds, pitch);
+        let unwritten = layout.draw_entries(&mut drawing, &annotations.entries);
         layout.draw_labels(&mut drawing);
         let step = if pitch >= NAMED_PITCH_MIN { 1 } else { 10 };
         for row in self.rows.iter().step_by(step) {
@@ -283,6 +283,18 @@ impl Layout<'_> {
             None => signs::restart(canvas, point),
         }
         canvas.taken.push(Rect::of(point).grown(signs::RADIUS - 2.0));
+    }
+
+    fn draw_entries<'e>(
+        &self,
+        drawing: &mut Drawing,
+        entries: &'e [LaneEntry],
+    ) -> Vec<&'e LaneEntry> {
+        let entries = Vec::from_iter(entries.iter().map(|it| (it, self.at(it.node, it.time))));
+        let latest = self.diagram.run.arrows.iter().rev().take(AVOIDED_ARROWS_MAX);
+        let arrows = Vec::from_iter(latest.map(|arrow| self.ends(arrow)));
+        let area = Rect { right: self.axis.area.right + RIGHT / 2.0, ..self.axis.area };
+        lane_entries::draw(drawing, &entries, &arrows, area, self.pitch)
     }
 
     fn draw_labels(&self, drawing: &mut Drawing) {

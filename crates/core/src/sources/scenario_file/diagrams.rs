@@ -45,7 +45,8 @@ pub(crate) fn resembles_diagram(text: &str) -> bool {
 /// Whether a text that resembles a diagram could also be a log or a history: `n1: 0.5 starts`.
 pub(super) fn may_be_log(text: &str) -> bool {
     let begins_with_time = |line: &&str| line.bytes().take_while(u8::is_ascii_digit).count() >= 4;
-    if lines(text).filter(begins_with_time).count() >= 2 {
+    let has_times_of_day = lines(text).filter(|line| has_time_of_day(line)).count() >= 2;
+    if lines(text).filter(begins_with_time).count() >= 2 || has_times_of_day && !has_header(text) {
         return true;
     }
     let is_plain = |word: &str| is_event_name(word) || word.chars().all(|it| ".->".contains(it));
@@ -54,6 +55,13 @@ pub(super) fn may_be_log(text: &str) -> bool {
     let has_bare_arrow = lines(text).any(|line| has_arrow(line) && !line.contains(':'));
     let is_plain_diagram = has_process && (lines(text).any(has_arrow) || words.all(is_plain));
     !(has_header(text) || has_bare_arrow || is_plain_diagram)
+}
+
+/// Whether a line has something like `12:00:00`.
+fn has_time_of_day(line: &str) -> bool {
+    let is_time =
+        |bytes: &[u8]| matches!(bytes, [b'0'..=b'9', b':', b'0'..=b'5', b'0'..=b'9', b':']);
+    line.as_bytes().windows(5).any(is_time)
 }
 
 fn has_header(text: &str) -> bool {
