@@ -139,7 +139,9 @@ fn a_sweep_refuses_the_file_of_another_sweep() {
     let resume = ["--metrics=messages", "--out", path.to_str().expect("it is text"), "--resume"];
     for format in [&[][..], &["--csv"]] {
         let sweep = |words: &str| {
-            let words = Vec::from_iter(words.split(' '));
+            let (protocol, options) = words.split_once(' ').expect("it has options");
+            let scenario = format!("#p={protocol}&scene=none");
+            let words = Vec::from_iter([&*scenario].into_iter().chain(options.split(' ')));
             let said = faultline(&[&["sweep"], &words[..], &resume, format].concat());
             (said, std::fs::read_to_string(&path).expect("it is there"))
         };

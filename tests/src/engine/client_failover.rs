@@ -113,11 +113,16 @@ fn elections_after_a_pre_vote_or_a_transfer_of_leadership_count() {
 
 #[test]
 fn a_cluster_that_commits_nothing_looks_worse_in_every_metric_of_service() {
-    let metrics =
-        ["answered", "longest_without_answer_ms", "time_without_leader_ms", "time_to_commit_ms"];
+    let metrics = ["answered", "longest_without_answer_ms", "time_without_leader_ms"];
     let [working, stuck] = [0, 1].map(|pre_vote| counts(&partly_connected(pre_vote), &metrics));
     assert!(stuck["answered"] < working["answered"] / 2.0, "{stuck:?} {working:?}");
     for metric in &metrics[1..] {
         assert!(stuck[*metric] > 2.0 * working[*metric], "{metric}: {stuck:?} {working:?}");
     }
+    let wait = ["time_to_commit_ms".to_owned()];
+    let has_wait = |pre_vote| {
+        let found = measure(&partly_connected(pre_vote), END, &wait).expect("a sound scenario");
+        found[&wait[0]].is_some()
+    };
+    assert_eq!([0, 1].map(has_wait), [true, false], "most requests of the stuck cluster fail");
 }

@@ -84,7 +84,7 @@ fn a_smaller_cluster_loses_its_own_leader_and_names_the_action_that_it_cannot_ha
 fn a_real_difference_is_told_from_noise() {
     let session = open(&Scenario::plain("raft", 1).expect("it exists"));
     let verdict = |setting: &str, before: u64| {
-        let question = format!("compare.{setting}.time_to_leader_ms.700.{before}.only");
+        let question = format!("compare.{setting}.time_to_leader_ms.2000.{before}.only");
         compared(&session, &question, 12).verdict()
     };
     let real = verdict("election_min_ms", 280);

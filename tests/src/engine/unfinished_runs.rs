@@ -67,11 +67,24 @@ fn paxos_needs_no_leader_once_its_value_is_known() {
     assert_eq!(without_leader(5_000), without_leader(1_000));
 }
 
-/// A rumour that starts on one side of a partition, which heals after push has lost interest.
+#[test]
+fn a_request_to_a_crashed_node_is_no_short_wait() {
+    for protocol in ["raft", "leaderless"] {
+        let story = library_scenario(protocol, "playground").expect("it exists");
+        let ask = |ms, node| (ms, Input::request(NodeId(node), None));
+        let crashed = with(story, &[(400, crash(2)), ask(500, 0)]);
+        let asked_in_vain = with(crashed.clone(), &[ask(900, 2)]);
+        let median = |run| value(run, 1_500, "median_latency_ms");
+        assert!(median(&crashed) > Some(0.0), "{protocol}");
+        assert_eq!(median(&asked_in_vain), median(&crashed), "{protocol}");
+    }
+}
+
+/// A rumour that starts on one side of a partition, which heals late.
 fn healed_late(nodes: u32) -> Scenario {
     let knobs = [("nodes", nodes.into()), ("k", 4), ("round_ms", 40), ("jitter_ms", 20)];
     let inputs =
-        [(1, cut_off(0..nodes / 2)), (2, Input::request(NodeId(0), None)), (1_500, Input::Heal)];
+        [(1, cut_off(0..nodes / 2)), (2, Input::request(NodeId(0), None)), (1_650, Input::Heal)];
     with(plain("rumour", &knobs), &inputs)
 }
 
@@ -131,13 +144,14 @@ fn compared(scenario: &Scenario, question: &str, seeds: usize) -> Comparison {
 #[test]
 fn the_variant_that_never_crosses_a_partition_does_not_win() {
     let mut run = healed_late(100);
-    run.inputs[2].at = Time(900_000);
-    let comparison = compared(&run, "compare.own-variants.t_last.2000", 3);
-    let (push, verdict) = (&comparison.chart().rows[0], comparison.verdict());
-    assert!(push.mean.is_none() && push.dots.iter().all(|dot| dot.number.is_none()), "{push:?}");
-    let counted = format!("Some runs have no result: 3 of 3 with “{}”", push.label);
-    assert!(verdict.starts_with(&counted), "{verdict}");
-    assert_eq!(verdict.matches(&format!("“{}”", push.label)).count(), 1, "{verdict}");
+    run.config.insert("k".into(), 8);
+    let comparison = compared(&run, "compare.own-variants.t_last.3000", 2);
+    let verdict = comparison.verdict();
+    let [_, pull, both] = &comparison.chart().rows[..] else { panic!("there are three variants") };
+    // With push and pull together, the first side loses interest before the network heals.
+    assert!(both.mean.is_none() && both.dots.iter().all(|dot| dot.number.is_none()), "{both:?}");
+    assert!(verdict.contains(&format!("2 of 2 with “{}”", both.label)), "{verdict}");
+    assert!(verdict.contains(&format!("“{}” gives a result most often", pull.label)), "{verdict}");
 }
 
 #[test]

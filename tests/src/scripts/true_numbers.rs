@@ -85,7 +85,7 @@ fn the_note_of_a_timeout_has_the_time_that_has_passed() {
 #[test]
 fn the_mean_wait_counts_those_who_still_wait() {
     let time = Time(1_230_000);
-    for (policy, mean) in [(Policy::RoundRobin, 178.0), (Policy::LeastRequests, 94.0)] {
+    for (policy, mean) in [(Policy::RoundRobin, 187.0), (Policy::LeastRequests, 97.0)] {
         let mut scenario = library_scenario("balancer", "playground").expect("it exists");
         scenario.config.extend([("policy".to_owned(), policy as u64), ("slow".to_owned(), 8)]);
         assert_eq!(metric(&scenario, time, "mean_latency_ms").round(), mean);

@@ -33,14 +33,6 @@ fn a_request_that_fails_at_once_is_not_the_quickest_wait() {
     // The second client, at 180 ms, is told at once that another value is chosen.
     assert!(median(170_000) > Some(20.0));
     assert_eq!(median(250_000), median(170_000));
-
-    let at_crashed = "leaderless A B C\nwrite x=1 at A\ncrash C\nwrite x=2 at C\nwait 1s";
-    assert_eq!(
-        waits(at_crashed, "latency_ms"),
-        waits("leaderless A B C\nwrite x=1 at A", "latency_ms")
-    );
-    let only_crashed = "raft A B C\nA times out\ncrash B\nwrite x=1 at B\nwait 1s";
-    assert_eq!(waits(only_crashed, "time_to_commit_ms"), [None; 3]);
 }
 
 #[test]

@@ -119,8 +119,12 @@ fn assert_agreement(protocol: &str) {
         )
     });
     assert!(differences.is_empty(), "{}", report.collect::<String>());
+    // Even the few runs of plain `cargo test` give every metric a value to compare.
     for (index, (id, _)) in runs[0].iter().enumerate() {
-        assert!(runs.iter().any(|run| run[index].1[0].is_some()), "no run has a value for {id}");
+        assert!(
+            runs.iter().take(20).any(|run| run[index].1[0].is_some()),
+            "no run has a value for {id}"
+        );
     }
 }
 

@@ -4,14 +4,14 @@ use crate::support::chaos_scenarios::{self, FAULTS_END, UNTIL};
 use faultline_kernel::{KeyedRng, NodeId, RngPurpose, Span, Time};
 use faultline_lab::chaos::{ALL_FAULTS, LONG_PARTITIONS, RAPID_FAULTS, RandomClients, chaos_with};
 use faultline_lab::{Input, Scenario, ScheduledInput};
-use faultline_sim::{ExtraInput, Workload};
+use faultline_sim::{ExtraInput, Override, Workload};
 
 /// The run of a protocol under a seed, and its end, which is often in the middle of a fault.
 pub(super) fn random_run(protocol: &str, seed: u64) -> (Scenario, Time) {
     let mut rng = KeyedRng::new(seed, RngPurpose::Chaos, &[u64::MAX]);
     let scenario = match protocol {
         "raft" => raft(seed, &mut rng),
-        "paxos" => chaos_scenarios::paxos(seed),
+        "paxos" => paxos(seed, &mut rng),
         _ => rumour(seed, &mut rng),
     };
     (scenario, Time(300_000 + rng.below(UNTIL.0 - 300_000)))
@@ -41,6 +41,16 @@ fn raft(seed: u64, rng: &mut KeyedRng) -> Scenario {
     }
 }
 
+/// Only one client can get its value, so under a steady load nearly all requests fail.
+fn paxos(seed: u64, rng: &mut KeyedRng) -> Scenario {
+    let mut scenario = chaos_scenarios::paxos(seed);
+    if rng.chance(500_000) {
+        scenario.workload = Some(Workload::new(Span::millis(35), Time(200_000), 1));
+        scenario.inputs.retain(|it| !matches!(it.input, Input::Request { .. }));
+    }
+    scenario
+}
+
 fn rumour(seed: u64, rng: &mut KeyedRng) -> Scenario {
     let (nodes, spares, direction) = (4 + rng.below(14), rng.below(6), rng.below(3));
     let knobs = [
@@ -52,6 +62,11 @@ fn rumour(seed: u64, rng: &mut KeyedRng) -> Scenario {
         ("round_ms", 60 + rng.below(100)),
     ];
     let mut scenario = with_faults("rumour", seed, &knobs);
+    // The log shows a write only if it takes time, so every write does.
+    scenario.network.disk_us = [1_000, 30_000];
+    scenario
+        .inputs
+        .retain(|it| !matches!(it.input, Input::Disk { .. } | Input::Override(Override::Disk(..))));
     let all = u32::try_from(nodes + spares).expect("there are few sites");
     let mut inputs = vec![(1_000 + rng.below(200_000), Input::request(NodeId(0), None))];
     for _ in 0..rng.below(5) {

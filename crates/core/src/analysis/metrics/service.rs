@@ -5,7 +5,7 @@
 //! it. A request that was not served would have needed more than its wait, so it can lengthen a
 //! mean or a percentile, but never shorten it.
 
-use super::real;
+use super::{mean, millis};
 use faultline_kernel::{ProtocolInfo, Span, Time, Value};
 use faultline_sim::{AnswerFate, EventKind, Log, Record, RequestFate};
 use std::collections::{BTreeMap, BTreeSet};
@@ -41,8 +41,8 @@ pub(super) enum Fate {
 
 /// The mean of some waits in milliseconds: see [`counted`].
 pub(super) fn mean_wait(waits: &[Wait]) -> Option<f64> {
-    let mean = |lengths: &[u64]| real(lengths.iter().sum()) / real(lengths.len() as u64);
-    Some(mean(&counted(waits, mean)?) / 1e3)
+    let mean = |lengths: &[u64]| mean(lengths.iter().map(|length| millis(*length)));
+    mean(&counted(waits, mean)?)
 }
 
 /// The longest of the quickest `permille` thousandths of some waits: see [`counted`].
@@ -50,24 +50,23 @@ pub(crate) fn wait_percentile(waits: &[Wait], permille: usize) -> Option<Span> {
     let percentile = |lengths: &[u64]| {
         let mut sorted = lengths.to_vec();
         sorted.sort_unstable();
-        sorted[(sorted.len() * permille).div_ceil(1_000).max(1) - 1]
+        sorted.get((sorted.len() * permille).div_ceil(1_000).max(1) - 1).copied()
     };
-    Some(Span(percentile(&counted(waits, |served| real(percentile(served)))?)))
+    percentile(&counted(waits, |served| percentile(served).map(millis))?).map(Span)
 }
 
 /// The microseconds of the waits that count: those of served requests, and those of the others that
-/// are longer than the `summary` of the served ones. It is `None` if no request was served, or if
-/// more of them failed, because a system that fails quickly is not fast.
-fn counted(waits: &[Wait], summary: impl Fn(&[u64]) -> f64) -> Option<Vec<u64>> {
+/// are longer than the `summary` of the served ones, in milliseconds. It is `None` if no request
+/// was served, or if more of them failed, because a system that fails quickly is not fast.
+fn counted(waits: &[Wait], summary: impl Fn(&[u64]) -> Option<f64>) -> Option<Vec<u64>> {
     let with_fate = |fate| waits.iter().filter(move |it| it.fate == fate).map(|it| it.length.0);
-    let mut lengths: Vec<u64> = with_fate(Fate::Served).collect();
-    if lengths.is_empty() || with_fate(Fate::Failed).count() > lengths.len() {
+    let served: Vec<u64> = with_fate(Fate::Served).collect();
+    if with_fate(Fate::Failed).count() > served.len() {
         return None;
     }
-    let of_served = summary(&lengths);
-    let unserved = with_fate(Fate::Failed).chain(with_fate(Fate::Open));
-    lengths.extend(unserved.filter(|length| real(*length) > of_served));
-    Some(lengths)
+    let of_served = summary(&served)?;
+    let counts = |wait: &&Wait| wait.fate == Fate::Served || millis(wait.length.0) > of_served;
+    Some(waits.iter().filter(counts).map(|wait| wait.length.0).collect())
 }
 
 /// Whether a client asks a node in this event. When a paused node gets to a request, the log has
