@@ -236,5 +236,8 @@ test("a run that is no situation gets its reason, and no answer about an example
   await user.node("n6").waitFor();
   await user.press("Ask");
   await isRefused("The members of this cluster change.");
+  await user.follow(STORED_LINK.slice(0, -8));
+  await user.alert(/cut off/);
+  assert.equal(await user.page.locator(".ask-tables, .answer-card").count(), 0);
   assert.deepEqual(user.pageErrors, []);
 });

@@ -159,3 +159,23 @@ test("so do a diagram, a situation and a program", async (t) => {
   await page.getByText("Faultline crashed while this program was running").waitFor();
   await program.getByText("// Mine").waitFor();
 });
+
+test("a waiting result that has crashed the page is passed over, and kept", async (t) => {
+  const site = await servePage(t);
+  const key = "faultline-waiting-results";
+  // On the first visit, the page crashes as it finishes with the first line.
+  const prepare = (/** @type {Page} */ page) => page.addInitScript((key) => {
+    const isFirstVisit = !localStorage.getItem(key);
+    localStorage.setItem(key, "first\nsecond\n");
+    const { setItem } = Storage.prototype;
+    Storage.prototype.setItem = function (name, value) {
+      if (isFirstVisit && value === "second\n") Reflect.get(globalThis, "faultlinePanic")("a bug");
+      else setItem.call(this, name, value);
+    };
+  }, key);
+  const { page } = await visit(t, browser, site, "courses", { prepare });
+  await page.waitForFunction((key) => localStorage.getItem(key) === "first\n", key);
+  await page.reload();
+  await button(page, "Create").waitFor();
+  assert.equal(await page.evaluate((key) => localStorage.getItem(key), key), "first\n");
+});

@@ -87,6 +87,7 @@ test("a sequence diagram is pasted or dropped, and what is left out is named", a
   await page.getByText("Line 3: “destroy B” ends a participant").waitFor();
   await button(page, "Add an event to B").click();
   assert.equal(await page.getByRole("textbox").inputValue(), "A: a\nB: b c\na -> b: ping\n");
+  await button(page, /^sequenceDiagram · A->>B: ping · destroy B/).waitFor();
   await drop(page, { "call.puml": "@startuml\nAnn <- Bob: hello\n@enduml" }, ".own-diagram");
   await button(page, "Event a of Bob").waitFor();
   assert.deepEqual(pageErrors, []);

@@ -41,6 +41,6 @@ page-ask-no-answer = This question cannot be answered for this situation.
 page-ask-share = Share this question
 page-ask-share-link = Link to this question, including what you entered
 page-ask-share-frame = HTML that shows this question in your own page
-page-ask-broken-link = The question in this link cannot be opened, so you see another one. Reason: { $reason }
+page-ask-broken-link = The question in this link cannot be opened. Reason: { $reason }
 page-ask-unknown = this protocol has no question “{ $question }”
 page-ask-newer-link = its situation has format { $version }, and this release reads format 1

@@ -15,10 +15,19 @@ pub(super) struct Draft {
     pub(super) typed: Vec<Typed>,
     /// Why the last change was not made.
     pub(super) refusal: Option<String>,
-    /// Why the run that the reader has asked about is no situation. Meanwhile this one is hidden,
-    /// because its answers would be taken for answers about that run.
-    pub(super) refused_run: Option<String>,
+    /// Why there is no situation for what the reader has asked about. Meanwhile this one is hidden,
+    /// because its answers would be taken for answers about that.
+    pub(super) missing: Option<Missing>,
     history: UndoHistory<Situation>,
+}
+
+/// What has given no situation.
+#[derive(Clone, PartialEq)]
+pub(super) enum Missing {
+    /// With the reason.
+    Run(String),
+    /// The banner has the reason.
+    Link,
 }
 
 /// The text of a cell as it was typed.
@@ -38,7 +47,7 @@ pub(super) enum Change {
     Finish(Place),
     Edit(Edit),
     /// Takes an example or the state of the run, or says why the run is no situation.
-    Replace(Result<Situation, String>),
+    Replace(Result<Situation, Missing>),
     /// Takes a text that the reader has typed or pasted.
     Paste(Situation),
     Undo,
@@ -47,18 +56,18 @@ pub(super) enum Change {
 
 impl Draft {
     pub(super) fn new(situation: Situation) -> Self {
-        let (focus, typed, refusal, refused_run, history) = Default::default();
+        let (focus, typed, refusal, missing, history) = Default::default();
         let reading = situation.reading().sentences.join(" ");
-        Self { situation, reading, focus, typed, refusal, refused_run, history }
+        Self { situation, reading, focus, typed, refusal, missing, history }
     }
 
-    /// Shows the situation of a link or a run, or why the run is none. *Undo* brings the earlier
+    /// Shows the situation of a link or a run, or that it has none. *Undo* brings the earlier
     /// one back if the reader made it.
-    pub(super) fn open(&mut self, situation: Result<Situation, String>) {
+    pub(super) fn open(&mut self, situation: Result<Situation, Missing>) {
         match situation {
             _ if self.can_undo() => _ = self.apply(Change::Replace(situation)),
             Ok(situation) => *self = Self::new(situation),
-            Err(reason) => self.refused_run = Some(reason),
+            Err(reason) => self.missing = Some(reason),
         }
     }
 
@@ -76,7 +85,7 @@ impl Draft {
 
     /// Returns the step that has led to another situation, if one has.
     pub(super) fn apply(&mut self, change: Change) -> Option<Step> {
-        let (before, was_hidden) = (self.situation.clone(), self.refused_run.take().is_some());
+        let (before, was_hidden) = (self.situation.clone(), self.missing.take().is_some());
         let mut step = Some(Step::Edit);
         self.refusal = None;
         match change {
@@ -94,7 +103,7 @@ impl Draft {
                     self.history.push(before.clone(), Step::Replacement);
                 }
                 self.forget_cells();
-                self.refused_run = Some(reason);
+                self.missing = Some(reason);
             }
             Change::Undo if self.has_mistake() => self.typed.clear(),
             Change::Undo => {

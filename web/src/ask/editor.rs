@@ -1,7 +1,7 @@
 //! A question about a situation: the table, and below it the answer, which follows every change.
 
 use super::answering::Search;
-use super::draft::{Change, Draft};
+use super::draft::{Change, Draft, Missing};
 use super::kept;
 use super::question_link::cell_name;
 use super::table::{TableView, cells};
@@ -69,7 +69,7 @@ impl Component for Editor {
         if *question != old.question
             || draft.situation != old.draft.situation
             || draft.reading != old.draft.reading
-            || draft.refused_run != old.draft.refused_run
+            || draft.missing != old.draft.missing
             || is_about_cell && draft.focus != old.draft.focus
         {
             self.start(ctx);
@@ -106,7 +106,7 @@ impl Component for Editor {
             editable: *editable,
             change: ctx.link().callback(Msg::Change),
         };
-        let is_shown = draft.refused_run.is_none();
+        let is_shown = draft.missing.is_none();
         html! {
             <>
                 if *editable {
@@ -114,8 +114,8 @@ impl Component for Editor {
                         can_undo={draft.can_undo()} change={change.clone()} />
                 }
                 <div class="ask-situation">
-                    if let Some(reason) = &draft.refused_run {
-                        { view_refused_run(reason, *editable) }
+                    if let Some(missing) = &draft.missing {
+                        { view_missing(missing, *editable) }
                     } else {
                         <p id="ask-keys" hidden=true>{ words::plain("page-ask-keys") }</p>
                         { table_view.view() }
@@ -153,7 +153,7 @@ impl Component for Editor {
 impl Editor {
     fn start(&mut self, ctx: &Context<Self>) {
         let draft = &ctx.props().draft;
-        if draft.refused_run.is_some() || has_crashed(&kept::text(&draft.situation)) {
+        if draft.missing.is_some() || has_crashed(&kept::text(&draft.situation)) {
             (self.answer, self.search, self.guard) = (None, None, None);
         } else {
             self.search(ctx);
@@ -228,11 +228,13 @@ impl Editor {
     }
 }
 
-fn view_refused_run(reason: &str, editable: bool) -> Html {
+fn view_missing(missing: &Missing, editable: bool) -> Html {
+    let advice = words::plain("page-ask-refused-run-advice");
+    let advice = html! { <p hidden={!editable}>{ advice }</p> };
+    let Missing::Run(reason) = missing else { return advice };
     html! {
         <AnswerCard headline={words::plain("page-ask-refused-run")}>
-            <p>{ reason }</p>
-            <p hidden={!editable}>{ words::plain("page-ask-refused-run-advice") }</p>
+            <p>{ reason }</p>{ advice }
         </AnswerCard>
     }
 }

@@ -1,6 +1,6 @@
 //! The tab itself: the list of questions, the open one, and its link.
 
-use super::draft::{Change, Draft};
+use super::draft::{Change, Draft, Missing};
 use super::editor::Editor;
 use super::start::has_own_start;
 use super::{Props, kept, keys, question_link, share, table};
@@ -164,7 +164,7 @@ impl AskTab {
 
     /// The address has both the run and the situation, but each question needs only one of them.
     fn shared_fragment(&self, props: &Props, topic: &Topic) -> String {
-        let run = if topic.is_about_situation() && !self.work.refuses_run() {
+        let run = if topic.is_about_situation() && !self.work.lacks_situation() {
             ["p=", self.work.protocol].concat()
         } else {
             props.lab.read(Session::fragment)
@@ -241,7 +241,7 @@ impl Work {
         });
         let mut work = kept.unwrap_or_else(|| Self::new(session));
         let Some(draft) = &mut work.draft else { return work };
-        draft.refused_run = None;
+        draft.missing = None;
         let situation = if is_about_moment && session.moment().time > Time::ZERO {
             Situation::from_moment(session)
         } else if has_own_start(session)
@@ -258,7 +258,7 @@ impl Work {
         match situation {
             Ok(situation) if work.brought.as_ref() == Some(&situation) => {}
             Ok(situation) => draft.open(Ok(work.brought.insert(situation).clone())),
-            Err(error) => draft.open(Err(error.to_string())),
+            Err(error) => draft.open(Err(Missing::Run(error.to_string()))),
         }
         work
     }
@@ -289,8 +289,12 @@ impl Work {
     fn read_link(&mut self, link: &str) -> Result<(), String> {
         let (id, detail) = question_link::question(link);
         if let Some((draft, text)) = self.draft.as_mut().zip(question_link::situation(link)) {
-            let situation = Situation::from_link_text(self.protocol, &text?);
-            draft.open(Ok(situation.map_err(|error| error.to_string())?));
+            let read = |text: String| {
+                Situation::from_link_text(self.protocol, &text).map_err(|error| error.to_string())
+            };
+            let situation = text.and_then(read);
+            draft.open(situation.clone().or(Err(Missing::Link)));
+            situation?;
         }
         if id.is_empty() {
             return Ok(());
@@ -309,17 +313,17 @@ impl Work {
         Ok(())
     }
 
-    fn refuses_run(&self) -> bool {
-        self.draft.as_ref().is_some_and(|draft| draft.refused_run.is_some())
+    fn lacks_situation(&self) -> bool {
+        self.draft.as_ref().is_some_and(|draft| draft.missing.is_some())
     }
 
     fn link(&self, with_situation: bool) -> String {
         let Some(topic) = self.topics.get(self.chosen) else { return String::new() };
         // A link without a question asks about its run again, and so is refused again.
-        if self.refuses_run() && topic.is_about_situation() {
+        if self.lacks_situation() && topic.is_about_situation() {
             return String::new();
         }
-        let draft = self.draft.as_ref().filter(|_| with_situation && !self.refuses_run());
+        let draft = self.draft.as_ref().filter(|_| with_situation && !self.lacks_situation());
         let detail = match &topic.subject {
             Subject::Situation(_) => draft.and_then(|it| it.focus).map(question_link::cell_name),
             Subject::Algorithm(_, detail) => Some(detail.clone()),

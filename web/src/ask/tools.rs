@@ -1,6 +1,6 @@
 //! The buttons above the table, which replace the whole situation, and the form for pasted text.
 
-use super::draft::Change;
+use super::draft::{Change, Missing};
 use super::kept;
 use crate::actions::keyboard_shortcuts::{close_drop_down, focus};
 use crate::base::lab::Session;
@@ -125,7 +125,7 @@ fn own_situations(protocol: &str) -> Vec<(String, Change)> {
 }
 
 fn replace(situation: Result<Situation, Error>) -> Change {
-    Change::Replace(situation.map_err(|error| error.to_string()))
+    Change::Replace(situation.map_err(|error| Missing::Run(error.to_string())))
 }
 
 #[derive(Properties, PartialEq)]

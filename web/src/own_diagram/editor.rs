@@ -92,10 +92,13 @@ impl Component for Editor {
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         let Props { send, editable, .. } = ctx.props();
         self.refusal = None;
-        let is_typed = matches!(msg, Msg::Typed(_));
+        let is_work = match &msg {
+            Msg::Edit(edit) => !only_looks(edit),
+            other => matches!(other, Msg::Typed(_)),
+        };
         if let Some(step) = self.apply(msg, send) {
             self.follow(step, *editable);
-            if is_typed && step == Step::Replacement {
+            if *editable && is_work && step == Step::Replacement {
                 self.draft.keep();
             }
             if *editable && !self.is_held {
@@ -160,9 +163,8 @@ impl Editor {
             Msg::Edit(_) if self.mistake.is_some() => words::plain("diagram-editor-fix-first"),
             Msg::Edit(edit) => {
                 // Looking around in an example, or in someone else's diagram, makes no draft of it.
-                let only_looks =
-                    matches!(edit, Edit::Select(_) | Edit::Show(_)) && self.draft.id().is_none();
-                let step = if only_looks { Step::Replacement } else { Step::Edit };
+                let is_other = only_looks(&edit) && self.draft.id().is_none();
+                let step = if is_other || self.is_lossy() { Step::Replacement } else { Step::Edit };
                 match self.diagram.edited(edit) {
                     Ok(changed) if changed == *self.diagram => return None,
                     Ok(changed) => return self.set(DiagramText::new(&changed.text()), step),
@@ -191,6 +193,15 @@ impl Editor {
         };
         self.refusal = Some(refusal);
         None
+    }
+
+    /// Whether drawing, which rewrites the text, would lose comments or another notation.
+    fn is_lossy(&self) -> bool {
+        let (text, rewritten) = (&self.text.drawn, self.diagram.text());
+        let is_lost = |line: &str| line.trim().starts_with('#') && !rewritten.contains(line.trim());
+        text.lines().any(is_lost)
+            || !self.diagram.remarks().is_empty()
+            || replaces_all(text, &rewritten)
     }
 
     /// Returns the step, unless the text is the same.
@@ -261,6 +272,10 @@ impl Editor {
             }
         });
     }
+}
+
+fn only_looks(edit: &Edit) -> bool {
+    matches!(edit, Edit::Select(_) | Edit::Show(_))
 }
 
 /// Whether none of several lines is left, as when another diagram is pasted over them.
