@@ -74,7 +74,10 @@ fn registers_that_some_execution_explains_raise_no_alarm() {
 fn single_steps_on_registers_are_strictly_serializable_exactly_if_they_pass() {
     let mut counts = [0; 2];
     for seed in 0..4 * SEEDS {
-        let (data_type, history) = (DataType::Register, random::history(seed, DataType::Register));
+        let data_type = DataType::Register;
+        let mut history = random::history(seed, data_type);
+        // Only time orders the values. A process would also order steps that meet at an instant.
+        (0..).zip(&mut history).for_each(|(process, transaction)| transaction.process = process);
         if history.iter().all(|transaction| transaction.ops.len() == 1) {
             let (isolation, order) = (Isolation::Serial, Order::RealTime);
             let search = Search { history: &history, data_type, isolation, order };
