@@ -164,7 +164,10 @@ export class PageUser {
   async seconds() {
     // A small window has a story instead of the timeline, which is still in the document.
     const slider = this.scope.getByRole("slider", { name: "Timeline", includeHidden: true });
-    return Number.parseFloat(await slider.getAttribute("aria-valuetext"));
+    const text = await slider.getAttribute("aria-valuetext");
+    // A recording without times shows steps, and only the slider's value has its virtual time.
+    if (text.startsWith("step")) return Number(await slider.getAttribute("aria-valuenow")) / 1000;
+    return Number.parseFloat(text);
   }
 
   /** Waits until the clock shows a later time, however slow the machine is. */
