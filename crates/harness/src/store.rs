@@ -46,7 +46,7 @@ impl Folder {
             [parent.join("latest"), options.store.join("latest"), options.store.join("current")];
         if let Some(file) = links.iter().find(|link| link.is_file()) {
             return Err(format!(
-                "{}: a link to the results would replace this file; name another folder with --store",
+                "{}: a link to the results would replace this file; choose another --store",
                 file.display()
             ));
         }
