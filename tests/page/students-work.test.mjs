@@ -125,8 +125,9 @@ test("a host learns of stored work only after a click, and its student gets none
   await page.evaluate(() => localStorage.setItem("faultline-script-1", "1 raft Secret B C"));
 
   const writing = await embed(t, page, `${site}#write`);
-  await writing.frame.locator(".node-button").first().waitFor();
-  assert.equal(await writing.frame.getByText("Secret").count(), 0);
+  const script = writing.frame.getByRole("textbox", { name: "The text of the script" });
+  await script.getByText("raft").first().waitFor();
+  assert.doesNotMatch(await script.innerText(), /Secret/, "the host could read its run");
 
   const { frame, told, ask } = await embed(t, page, `${site}?embed=1#${PRACTICE}&item=2`);
   await told("it.type === 'progress'");
