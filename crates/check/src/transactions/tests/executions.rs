@@ -71,13 +71,18 @@ fn registers_that_some_execution_explains_raise_no_alarm() {
 }
 
 #[test]
-fn single_steps_on_registers_are_strictly_serializable_exactly_if_they_pass() {
+fn answered_single_steps_on_registers_are_strictly_serializable_exactly_if_they_pass() {
     let mut counts = [0; 2];
     for seed in 0..4 * SEEDS {
         let data_type = DataType::Register;
         let mut history = random::history(seed, data_type);
         // Only time orders the values. A process would also order steps that meet at an instant.
-        (0..).zip(&mut history).for_each(|(process, transaction)| transaction.process = process);
+        for (process, transaction) in (0..).zip(&mut history) {
+            transaction.process = process;
+            if transaction.outcome == Outcome::Unknown {
+                transaction.outcome = Outcome::Committed;
+            }
+        }
         if history.iter().all(|transaction| transaction.ops.len() == 1) {
             let (isolation, order) = (Isolation::Serial, Order::RealTime);
             let search = Search { history: &history, data_type, isolation, order };
