@@ -53,8 +53,8 @@ impl Actions {
         &self.scenario
     }
 
-    /// Whether a fault hits the leader, and so goes to another node in some runs. A script names its
-    /// own victims.
+    /// Whether a fault hits the leader, and so goes to another node in some runs. A script names
+    /// its own victims.
     #[must_use]
     pub fn hits_leader(&self) -> bool {
         let count = self.scenario.inputs.len();
