@@ -27,8 +27,8 @@ pub struct LaneEntry {
     pub words: String,
 }
 
-/// Draws entries at their points, the latest first, between lanes that are `pitch` apart. Their words
-/// avoid the `arrows` if they can. Returns the entries whose words have found no space.
+/// Draws entries at their points, the latest first, between lanes that are `pitch` apart. Their
+/// words avoid the `arrows` if they can. Returns the entries whose words have found no space.
 pub(super) fn draw<'e>(
     drawing: &mut Drawing,
     entries: &[(&'e LaneEntry, Point)],
