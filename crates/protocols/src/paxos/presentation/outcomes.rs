@@ -46,7 +46,8 @@ pub(super) fn gives_up_wish(adopts: &Noted) -> bool {
 /// other one. It claims the vote that this acceptor had then.
 fn adoption(now: &Now<'_>, adopts: Noted, reports: &[Noted]) -> Option<Sentence> {
     let is_cause = |report: &&Noted| {
-        ["ballot", "accepted"].iter().all(|name| report.value(name) == adopts.value(name))
+        let is_same = |name: &&str| report.value(name) == adopts.value(name);
+        report.time <= adopts.time && ["ballot", "accepted", "value"].iter().all(is_same)
     };
     // A report that was late or lost has not caused it. Only recent arrivals are known.
     let arrivals = now.past.arrivals(adopts.node);
