@@ -306,7 +306,8 @@ fn a_node_that_comes_back_as_a_new_one_says_so() {
 
 #[test]
 fn a_proposer_that_has_answered_its_client_no_longer_wants_a_value() {
-    let lines = "paxos P Q R;cut off P;propose green at R;> Q and R choose green.;expect R has learned green";
+    let lines = "paxos P Q R;cut off P;propose green at R;\
+                 > Q and R choose green.;expect R has learned green";
     let texts = file(lines, StoryViewKind::Graph);
     assert!(texts.contains("learned") && !texts.contains("want"), "{texts}");
     let start = "paxos proposers P, acceptors A B C;propose green at P";
