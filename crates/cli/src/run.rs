@@ -135,11 +135,7 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
         }
     }
     let name = name.ok_or_else(|| CliError::missing("a scenario", "run"))?;
-    let format = format.or(explains.then_some(LogFormat::None));
-    let format = format.unwrap_or(if states { LogFormat::Ndjson } else { LogFormat::Text });
-    if states && format != LogFormat::Ndjson {
-        return Err(CliError::bad_input("--states needs --log ndjson"));
-    }
+    let format = chosen_format(format, explains, states)?;
     if history.as_deref() == Some("-") && format != LogFormat::None {
         return Err(CliError::bad_input(
             "--history - needs --log none: both would go to the standard output",
@@ -184,6 +180,20 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     crate::picture_warnings::of_view(&scenario)?;
     let options = Options { format, states, explains, until, is_partial, history };
     play(&scenario, &options, out)
+}
+
+/// The format that `--log` names, or else the one that suits `--explain` and `--states`.
+fn chosen_format(
+    named: Option<LogFormat>,
+    explains: bool,
+    states: bool,
+) -> Result<LogFormat, CliError> {
+    let format = named.or(explains.then_some(LogFormat::None));
+    let format = format.unwrap_or(if states { LogFormat::Ndjson } else { LogFormat::Text });
+    if states && format != LogFormat::Ndjson {
+        return Err(CliError::bad_input("--states needs --log ndjson"));
+    }
+    Ok(format)
 }
 
 fn read_format(text: &str) -> Result<LogFormat, CliError> {

@@ -316,7 +316,7 @@ fn every_view_has_the_words_of_each_line_and_operation() {
 }
 
 #[test]
-fn lines_that_crowd_each_other_are_all_written() {
+fn lines_that_are_close_together_are_all_written() {
     let line = |number| format!("10:00:00.001 S{} stores entry {number}\n", number % 2);
     let log = (0..30).map(line).collect::<String>() + "10:00:09.000 S0 stops\n";
     for view in ["spacetime", "sequence"] {

@@ -10,21 +10,19 @@ use walkdir::WalkDir;
 
 const SCRIPT: &str = "raft A B C\nA times out\n> A is elected.\n";
 const HOMEWORK: &str = "title = 'T'\nitems = [{ problem = 'paxos-value' }]";
-const RECEIPT: &str = include_str!("../../../tests/courses/receipts/ann.txt");
+const STORED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/courses");
 const PAGE: &str = r#"<head><meta name="languages" content="en,English"></head>
     <script id="faultline-opens" type="application/json">{}</script>"#;
-const INPUTS: [(&str, &str); 19] = [
+const INPUTS: [(&str, &str); 17] = [
     ("s.txt", SCRIPT),
     ("logs.txt", include_str!("../../../examples/logs.txt")),
     ("trace.log", include_str!("../../../examples/order.log")),
     ("program.js", "// It answers nothing.\n"),
     ("assignment.toml", include_str!("../../../examples/assignment.toml")),
-    ("course.toml", include_str!("../../../tests/courses/course.toml")),
     ("homework.toml", HOMEWORK),
     ("quiz.key.html", HOMEWORK),
     ("roster.csv", "name,id\nAnn Østby,701"),
     ("metadata.json", r#"{"users":[]}"#),
-    ("class/ann.txt", RECEIPT),
     ("class/bob/essay.txt", "An essay"),
     ("test/history.jsonl", include_str!("../../../examples/stale-read.jsonl")),
     ("test/node-logs/n0.log", "started"),
@@ -86,6 +84,9 @@ fn folder(test: &str) -> PathBuf {
         let path = folder.join(name);
         fs::create_dir_all(path.parent().expect("it is in a folder")).expect("it is writable");
         fs::write(path, text).expect("it is writable");
+    }
+    for (stored, name) in [("course.toml", "course.toml"), ("receipts/ann.txt", "class/ann.txt")] {
+        fs::copy(Path::new(STORED).join(stored), folder.join(name)).expect("it is stored");
     }
     fs::create_dir(folder.join("store")).expect("it is writable");
     symlink("../test", folder.join("store/latest")).expect("it is writable");

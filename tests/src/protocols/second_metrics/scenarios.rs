@@ -24,7 +24,7 @@ fn with_faults(protocol: &str, seed: u64, knobs: &[(&str, u64)]) -> Scenario {
     chaos_with(&scenario, &mix, seed, UNTIL).expect("the scenario is sound")
 }
 
-/// There are at most six servers, because a note has room for the names of only so many.
+/// There are at most six servers, because a note has space for the names of only so many.
 fn raft(seed: u64, rng: &mut KeyedRng) -> Scenario {
     let servers = 3 + rng.below(3);
     let mut knobs = vec![("servers", servers), ("spares", rng.below(7 - servers))];

@@ -39,7 +39,8 @@ enum Statement<'a> {
         is_left: bool,
         text: String,
     },
-    /// A text across several participants, such as the name of a phase. Without any it is across all.
+    /// A text across several participants, such as the name of a phase, or across all if it names
+    /// none.
     Heading(Vec<Participant<'a>>, String),
     /// The rest of this line takes place at the same time as the previous line.
     Parallel,
