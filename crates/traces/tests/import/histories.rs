@@ -42,8 +42,15 @@ fn transactions_without_processes_are_checked_unless_they_overlap() {
 #[test]
 fn what_the_checker_of_transactions_tolerates_is_remarked_on() {
     let write = ["txn", "[[:w 1 2]]", "[[:w 1 2]]"];
-    let recording = read(&in_turn(&[write, ["txn", "[[:r 1 nil]]", "[[:r 1 7]]"]])).recording;
-    assert_remark(&recording, "no transaction wrote 7 to that key");
+    let reads = ["txn", "[[:r 1 nil] [:r 2 nil]]", "[[:r 1 2] [:r 2 0]]"];
+    assert_remark(&read(&in_turn(&[write, reads])).recording, "which is checked as null");
+}
+
+#[test]
+fn a_register_that_returns_a_value_which_nobody_wrote_is_invalid() {
+    let write = ["txn", "[[:w 1 2]]", "[[:w 1 2]]"];
+    let history = in_turn(&[write, ["txn", "[[:r 1 nil]]", "[[:r 1 7]]"]]);
+    assert_eq!(verdict(&history).validity, Validity::Invalid);
 }
 
 #[test]
