@@ -200,7 +200,7 @@ mod tests {
 
     #[test]
     fn the_list_of_unchecked_files_only_shrinks() {
-        assert_eq!(listed(UNCHECKED).count(), 43, "lower this number, and never raise it");
+        assert_eq!(listed(UNCHECKED).count(), 41, "lower this number, and never raise it");
     }
 
     #[test]
