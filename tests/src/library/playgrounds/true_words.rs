@@ -128,6 +128,15 @@ fn a_vote_that_the_scenario_has_put_on_a_disk_counts() {
 }
 
 #[test]
+fn a_vote_on_the_disk_of_a_proposer_does_not_count() {
+    let vote = json!({ "accepted": { "ballot": 1, "value": "blue" } });
+    let inputs = json!([{ "at_us": 1_000, "do": "crash", "node": "n5" }]);
+    let scenario =
+        planned("paxos", &json!({ "disks": { "n1": vote, "n3": vote }, "inputs": inputs }));
+    assert_says(&said_at_last_input(&scenario), "Too few", "blue is chosen");
+}
+
+#[test]
 fn a_leader_is_not_said_to_count_on_a_server_that_has_moved_on() {
     let run = "A B C; A times out; cut off B; B times out; crash C; heal";
     let raft = said_at_last_input(&scripted(&format!("raft {run}")));

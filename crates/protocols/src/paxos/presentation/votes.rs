@@ -23,12 +23,13 @@ pub(super) fn vote_in(noted: &Noted, ballot: &str) -> Option<Vote> {
 }
 
 impl History {
-    /// The votes that the scenario has put on the disks.
+    /// The votes that the scenario has put on the disks. Only those of acceptors count.
     pub(super) fn at_start(moment: &Illustrated<'_, Paxos>) -> Self {
         let enough = moment.config.phase2_quorum.enough as usize;
         let mut history = Self { voters: BTreeMap::new(), chosen: BTreeSet::new(), enough };
         let found = moment.notes(&[note::HAS_ACCEPTED]);
-        for noted in found.iter().take_while(|noted| noted.time == Time::ZERO) {
+        let at_start = found.iter().take_while(|noted| noted.time == Time::ZERO);
+        for noted in at_start.filter(|noted| moment.config.roles.accepts(noted.node)) {
             history.add_noted(noted, "accepted");
         }
         history
@@ -41,7 +42,9 @@ impl History {
             history.add_noted(&noted, "ballot");
         }
         for (member, _, disk) in moment.nodes() {
-            if let Some(vote) = disk.accepted {
+            if let Some(vote) = disk.accepted
+                && moment.config.roles.accepts(member.id)
+            {
                 history.add(member.id, vote);
             }
         }
