@@ -191,6 +191,10 @@ impl RunPage {
     /// A part has arrived. That another one could not be loaded is still said.
     pub(super) fn part_loaded(&mut self) {
         self.set_waiting();
+        // A question may have been opened before its link could be written.
+        if self.screen.is_ask() {
+            self.update_address();
+        }
         if matches!(self.overlay_status, ChunkStatus::Slow) {
             self.overlay_status = ChunkStatus::Hidden;
         }
