@@ -6,7 +6,6 @@ use serde_json::{Map, Value};
 
 /// What can be asked about a situation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Question {
     /// Who can win the next election?
     Leaders,
@@ -58,7 +57,6 @@ pub struct Place {
 
 /// A column of the table of a situation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Column {
     /// A single value, such as `current_term`.
     Field(&'static str),
@@ -92,7 +90,6 @@ impl Verdict {
 
 /// The answer to a [`Question`]. All its texts are plain text.
 #[derive(Clone, PartialEq, Debug, Default)]
-#[non_exhaustive]
 pub struct Answer {
     /// Whether the node in question can win, the entry can be lost, the value can be chosen, or
     /// the situation can occur.
@@ -123,7 +120,6 @@ pub struct Answer {
 
 /// A few words beside the row of a node.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Remark {
     /// Whose row it is.
     pub node: NodeId,
@@ -135,7 +131,6 @@ pub struct Remark {
 
 /// A label below the entries from index 1 on.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Bracket {
     /// The last index that it covers.
     pub through: usize,

@@ -71,7 +71,6 @@ impl Inquiry {
 
 /// What to tell the reader of a scenario whose disks no correct run can produce.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct StartWarning {
     /// That the start cannot occur, and why.
     pub text: String,

@@ -4,7 +4,6 @@
 //! and takes seconds instead of minutes. Without the feature the variable means nothing: cargo
 //! keeps the two builds apart, and no stray variable can take protocols out of the page.
 
-#[doc(hidden)]
 pub mod words;
 
 use std::path::Path;
@@ -47,7 +46,6 @@ pub struct Entry {
 
 /// The other names of a protocol.
 #[derive(Debug, Default)]
-#[non_exhaustive]
 pub struct Aliases {
     /// The name of a variant comes with the id of the story that shows it.
     pub names: Vec<(String, Option<String>)>,
@@ -57,7 +55,6 @@ pub struct Aliases {
 
 /// Where the page lists a protocol.
 #[derive(Debug, Default)]
-#[non_exhaustive]
 pub struct Listing {
     /// Its group in the gallery of all systems.
     pub group: Option<String>,

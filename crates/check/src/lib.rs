@@ -13,7 +13,6 @@
 
 #![forbid(unsafe_code)]
 
-mod former_names;
 mod history_line;
 mod fixed_hasher;
 mod history;
@@ -30,8 +29,6 @@ mod lookahead;
 mod slot_set;
 pub mod transactions;
 
-#[doc(hidden)]
-pub use former_names::*;
 pub use history::{History, Model};
 pub use history_line::{HistoryError, HistoryLine, LineKind, OpFunction};
 pub use verdict::{CheckResult, Verdict, check, check_with_progress};

@@ -6,7 +6,6 @@
 
 #![forbid(unsafe_code)]
 
-mod former_names;
 pub mod option_values;
 mod ask;
 mod ask_change;
@@ -57,8 +56,6 @@ mod translate;
 
 use faultline_lab::nearest_first;
 pub use faultline_traces::history_file;
-#[doc(hidden)]
-pub use former_names::*;
 use lexopt::{Arg, Parser};
 use out::{CliError, ExitStatus, Out};
 use std::process::ExitCode;

@@ -1,8 +1,6 @@
 //! How a command reports: text, an exit code, or the reason why it stopped early.
 
 use crate::files::Files;
-#[doc(hidden)]
-pub use crate::former_names::in_out::*;
 use faultline_lab::nearest_first;
 use lexopt::Arg;
 use std::borrow::Cow;

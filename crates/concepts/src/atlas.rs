@@ -14,7 +14,6 @@ pub const LIST_ROW: usize = 54;
 
 /// The file `atlas.json`.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Atlas {
     /// In the order in which the map shows them.
     pub regions: Vec<Region>,
@@ -24,7 +23,6 @@ pub struct Atlas {
 
 /// Concepts that belong together, as a graph.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Region {
     /// Its name in links.
     pub id: String,
@@ -65,7 +63,6 @@ pub enum Side {
 
 /// A concept in the graph of a region.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct ConceptBox {
     /// The id of the concept.
     pub id: String,
@@ -79,7 +76,6 @@ pub struct ConceptBox {
 
 /// A line between two boxes, which are named by their places in [`Region::boxes`].
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Line {
     /// What to know first.
     pub from: usize,
@@ -95,7 +91,6 @@ pub struct Line {
 /// narrow windows: rows of cards, and a message from each row to the next.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct StillFigure {
     /// The id of its concept, which is the name of its file.
     #[serde(default)]
@@ -109,7 +104,6 @@ pub struct StillFigure {
 /// Cards side by side.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct FigureRow {
     /// From left to right.
     pub cards: Vec<FigureCard>,
@@ -124,7 +118,6 @@ pub struct FigureRow {
 /// A computer, or its state at one moment.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct FigureCard {
     /// Its sign, as SVG. The file has the sign's name.
     pub sign: String,

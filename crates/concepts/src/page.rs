@@ -5,7 +5,6 @@ use serde::{Deserialize, Serialize};
 
 /// The file `ID.json`.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Page {
     /// What there is to read.
     #[serde(flatten)]
@@ -22,7 +21,6 @@ pub struct Page {
 /// the first step little has happened yet.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Opening {
     /// The moment of the step. Its number would name another step as soon as one is inserted.
     pub at_us: u64,

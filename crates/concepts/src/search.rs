@@ -38,7 +38,6 @@ const ACCENTED: [(&str, char); 7] = [
 
 /// The file `search.json`: the texts that the page does not have before they are opened.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct SearchTexts {
     /// All that the page of each concept says.
     pub concepts: Vec<SearchText>,
@@ -46,7 +45,6 @@ pub struct SearchTexts {
 
 /// The text of a concept.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct SearchText {
     /// Whose text it is.
     pub id: String,
@@ -85,7 +83,6 @@ impl Searchable {
     }
 
     /// Makes it the first result for a query that is one of these names.
-    #[doc(hidden)]
     #[must_use]
     pub fn first_for(self, names: &[&str]) -> Self {
         Self { own_names: names.iter().map(|name| compact(name)).collect(), ..self }

@@ -17,46 +17,36 @@ mod session;
 mod forms;
 pub mod playground;
 pub mod why;
-#[doc(hidden)]
 pub mod cards;
 pub mod swarm;
 mod analysis;
 pub mod results;
-#[doc(hidden)]
 pub mod lower_views;
 mod search;
 pub mod explore;
 mod export;
 pub mod code;
 pub mod recording;
-#[doc(hidden)]
 pub mod diagram;
 pub mod writing;
-#[doc(hidden)]
 pub mod internal;
 
-#[doc(hidden)]
 pub use analysis::before_and_after;
-#[doc(hidden)]
 pub use analysis::compare;
 pub use analysis::many_runs;
 pub use analysis::metrics;
 pub use analysis::space_time;
 pub use base::export_text;
 pub use base::markup;
-#[doc(hidden)]
 pub use catalogue::listings;
 pub use catalogue::words;
 pub use export::{drawing, single_file};
 pub use export::{film, handout};
 pub use forms::settings;
-#[doc(hidden)]
 pub use forms::story::authoring;
-#[doc(hidden)]
 pub use forms::{data_centres, link_form};
 pub use playground::retelling;
 pub use search::chaos;
-#[doc(hidden)]
 pub use search::random_question;
 pub use search::violation_search;
 pub use sources::{link, script};
@@ -99,7 +89,6 @@ pub use forms::request_form::{RequestField, RequestForm};
 pub use forms::story::draft_steps::DraftStaging;
 pub use forms::story::draft_store::{DraftProblem, DraftRow, DraftStorage, DraftStore, RunOfDraft};
 pub use forms::story::editor::{Fact, StoryDraft};
-#[doc(hidden)]
 pub use playground::first_screen::{news as first_screen_news, scenario as first_screen_scenario};
 pub use run::broken_properties::BrokenProperty;
 pub use run::headless_run::HeadlessRun;
@@ -115,17 +104,13 @@ pub use search::shrink::Shrinker;
 pub use session::Session;
 pub use session::clients::RequestRow;
 pub use session::command::{Command, Tempo};
-#[doc(hidden)]
 pub use session::continuity::Continuity;
-#[doc(hidden)]
 pub use session::received;
 pub use session::run_until::StopCondition;
-#[doc(hidden)]
 pub use session::story::captions;
 pub use session::story::commentary::Commentary;
 pub use session::story::task::{TaskState, TaskView};
 pub use session::story::view::{ExerciseView, QuestionView, StepView, StoryPhase, StoryView};
-#[doc(hidden)]
 pub use session::story::{moves, open_task};
 pub use sources::library::{
     choices, find as find_scenario, first as default_scenario, is_listed, library_with_summaries,

@@ -8,7 +8,6 @@
 //! pins their effects and their fuel.
 
 mod abi;
-#[doc(hidden)]
 pub mod case_player;
 mod diagnosis;
 mod effects;

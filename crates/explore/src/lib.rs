@@ -36,5 +36,4 @@ mod walks;
 pub use path::{Action, Path, SentMessage, Step};
 pub use search::{Ending, Search};
 pub use setup::{Explorer, Limit, Setup};
-#[doc(hidden)]
 pub use walks::Walks;

@@ -8,7 +8,6 @@ use faultline_kernel::NodeId;
 
 /// A run that violates a property.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Path {
     /// The property: an index into [`faultline_kernel::ProtocolInfo::properties`].
     pub property: u8,
@@ -18,7 +17,6 @@ pub struct Path {
 
 /// One step of a run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Step {
     /// Its number in the path, from 1.
     pub depth: usize,

@@ -109,7 +109,6 @@ impl Search {
     }
 
     /// The `NodeStorage`s and the checker in each state of a finished search, for tests.
-    #[doc(hidden)]
     pub fn reached(&self) -> impl Iterator<Item = (Vec<&dyn Any>, &dyn Any)> {
         let Model { clusters, transitions, .. } = &self.model;
         successors(Some(0), |address| self.states.after(*address)).map(|address| {

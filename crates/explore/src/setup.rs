@@ -24,7 +24,6 @@ type HandlersFactory = fn(&Setup) -> Result<Box<dyn Handlers>, &'static str>;
 
 /// Everything that determines a search.
 #[derive(Clone)]
-#[non_exhaustive]
 pub struct Setup {
     /// The question, with the network and the budgets that the user has chosen.
     pub question: Question,

@@ -22,7 +22,6 @@ const KEY: &str = "evidence";
 /// What a finding shows.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(tag = "kind", rename_all = "kebab-case")]
-#[non_exhaustive]
 pub enum Evidence {
     /// Transactions, and why each must come before another. The edges form a cycle, or for an
     /// anomaly such as an aborted read they only lead from the writer to the reader.
@@ -52,7 +51,6 @@ pub enum Evidence {
 
 /// An operation of a client.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Call {
     /// Its place in the history.
     pub operation: usize,
@@ -86,7 +84,6 @@ pub enum Status {
 
 /// Why one transaction must come before another.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Edge {
     /// The earlier one, by its place among the transactions.
     pub from: usize,
@@ -100,7 +97,6 @@ pub struct Edge {
 
 /// A message at an offset of a log.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct LogEntry {
     /// The offset.
     pub offset: i64,

@@ -29,7 +29,6 @@ const CATCH_UP_KEYS_MAX: usize = 32;
 
 /// A workload with its options. Begin with [`Plan::of`].
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Plan {
     /// The workload.
     pub workload: WorkloadKind,

@@ -24,7 +24,6 @@ pub const TIME_US_MAX: u64 = 86_400_000_000;
 
 /// A recording. Later releases may add keys, which this one ignores.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Recording {
     /// The version of the format.
     #[serde(rename = "recording")]
@@ -83,7 +82,6 @@ pub struct Event {
 /// What happens. What a node does follows from the last message that had reached it by then.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 #[serde(tag = "do", rename_all = "kebab-case")]
-#[non_exhaustive]
 pub enum Action {
     /// A node sends a message.
     Send {

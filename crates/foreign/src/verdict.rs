@@ -22,7 +22,6 @@ pub enum Validity {
 /// What went wrong. Scenarios store a place in this list, so it only grows at its end.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-#[non_exhaustive]
 pub enum Fault {
     /// A program has ended, or has written what is no message.
     Failed,

@@ -5,7 +5,6 @@ use crate::workload::Workload;
 /// What the nodes have to provide. [`Workload`] has the first five of these, and cannot grow,
 /// because programs match on it.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub enum WorkloadKind {
     /// A node returns what it is sent.
     Echo,

@@ -5,7 +5,6 @@ use alloc::string::String;
 
 /// A part of a node's state that can be damaged.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct DamageKind {
     /// Its label in the message catalogue, like [`crate::Field::id`].
     pub field: &'static str,
@@ -19,7 +18,6 @@ pub struct DamageKind {
 
 /// The type of the values of a [`DamageKind`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum DamageValue {
     /// See [`Damage::number`].
     Number,
@@ -33,7 +31,6 @@ pub enum DamageValue {
 
 /// A new value for a part of a node's state.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Damage {
     /// [`DamageKind::field`].
     pub field: String,
@@ -45,7 +42,6 @@ pub struct Damage {
 
 /// Why damage has no effect.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum DamageRefusal {
     /// The node does not have this field at the moment.
     NoSuchField,

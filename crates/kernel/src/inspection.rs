@@ -5,7 +5,6 @@ use alloc::vec::Vec;
 
 /// An entry of a node's replicated log.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct LogEntry {
     /// Its term or ballot. A protocol whose entries have neither gives the index.
     pub term: u64,
@@ -17,7 +16,6 @@ pub struct LogEntry {
 
 /// What an entry of a replicated log does.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum LogCommand {
     /// Nothing.
     NoOp,
@@ -31,7 +29,6 @@ pub enum LogCommand {
 
 /// A value of a field, which may have any number of parts, such as the counters of a vector.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct WholeValue {
     /// The other node that it is about.
     pub of: Option<NodeId>,
@@ -41,7 +38,6 @@ pub struct WholeValue {
 
 /// What has become of a message that the network has brought to the end of an ordered channel.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Turn {
     /// It waits for an earlier message.
     Waiting,

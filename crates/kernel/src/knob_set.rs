@@ -6,18 +6,14 @@ use crate::{Knob, ProtocolConfig, Span};
 /// the items of a [`ProtocolConfig`] from it.
 pub trait KnobSet: Sized {
     /// All knobs, in their order.
-    #[doc(hidden)]
     const DECLARED: &'static [KnobDeclaration];
     /// The knobs that come first in [`ProtocolConfig::RANDOMIZED`]. Without values they have those
     /// of their declaration.
-    #[doc(hidden)]
     const RANDOM_FIRST: &'static [KnobValues];
     /// The same for [`ProtocolConfig::EXTREMES`].
-    #[doc(hidden)]
     const EXTREME_FIRST: &'static [KnobValues];
 
     /// Reads the first values, one for each knob.
-    #[doc(hidden)]
     fn read(values: &[u64]) -> Result<Self, &'static str>;
 }
 

@@ -14,7 +14,6 @@
 
 extern crate alloc;
 
-mod former_names;
 mod absent;
 mod ballot_number;
 mod cluster_state;
@@ -43,7 +42,6 @@ pub mod playground;
 mod protocol;
 mod protocol_types;
 pub mod questions;
-#[doc(hidden)]
 pub mod reasons;
 mod cow_vec;
 pub mod tables;
@@ -52,7 +50,6 @@ mod value;
 mod violation;
 
 pub use absent::{NoAnswer, NoRequest, NoTimer};
-#[doc(hidden)]
 pub use ballot_number::BallotNumber;
 pub use cluster_state::{ClusterState, Connectivity, StablePeriod};
 pub use content_bytes::content_bytes;
@@ -62,8 +59,6 @@ pub use derives::{Choice, KnobSet, ProtocolAnswer, ProtocolMessage, ProtocolRequ
 pub use detail::Detail;
 pub use digest::Digest;
 pub use exponential::{EXPONENTIAL_DRAWS, exponential};
-#[doc(hidden)]
-pub use former_names::*;
 pub use id::{NodeId, RequestId};
 pub use knob::{Knob, LINEARIZABLE, ProtocolConfig, Unit};
 pub use knob_set::{Choice, KnobSet, knob_id, require};

@@ -153,7 +153,6 @@ pub trait Protocol: Sized + 'static {
 
     /// The roles that a node has although [`Self::node_view`] shows another one, for the conditions
     /// of scripts: a primary that lies is shown as a traitor. That one may be among them.
-    #[doc(hidden)]
     fn hidden_roles(
         _config: &Self::Config,
         _storage: &NodeStorage<Self>,
@@ -252,14 +251,12 @@ pub trait Protocol: Sized + 'static {
     }
 
     /// Why the receiver of a message acted as it did. With `None` a card shows its notes and rule.
-    #[doc(hidden)]
     fn reasons(_delivery: &Delivery<'_, Self>) -> Option<Reasons> {
         None
     }
 
     /// All that a message carries, if [`ProtocolMessage::view`] leaves something out. Each row is a
     /// message `carries-ID`, or else `field-ID`, with the argument `value`.
-    #[doc(hidden)]
     fn message_rows(_config: &Self::Config, _message: &Self::Message) -> Option<Vec<Phrase>> {
         None
     }

@@ -117,15 +117,12 @@ pub trait PropertyChecker<P: Protocol>: Clone + Default + Hash {
     const EQUALS: Option<fn(&Self, &Self) -> bool> = None;
 
     /// Whether the simulator calls `on_request` and `on_answer`. The search never does.
-    #[doc(hidden)]
     const WATCHES_CLIENTS: bool = false;
 
     /// A node is about to handle the request of a client.
-    #[doc(hidden)]
     fn on_request(&mut self, _id: RequestId, _request: &P::Request) {}
 
     /// An answer has left a node, after the writes for which it had to wait. `check` follows.
-    #[doc(hidden)]
     fn on_answer(
         &mut self,
         _node: NodeId,

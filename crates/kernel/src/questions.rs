@@ -4,7 +4,6 @@ use crate::Knob;
 
 /// Whether any run within small bounds violates a property. Its texts are in `questions.ftl`.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Question {
     /// Its name in the terminal and in the ids of its texts.
     pub id: &'static str,
@@ -38,7 +37,6 @@ pub enum Network {
 
 /// How often something may happen in one run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Budgets {
     /// A timer runs out.
     pub timeouts: u8,
@@ -63,7 +61,6 @@ pub enum Recipient {
 
 /// A rule of the protocol that can be switched off.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Rule {
     /// The switch that breaks it.
     pub knob: &'static str,

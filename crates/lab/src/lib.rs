@@ -5,15 +5,10 @@
 
 #![forbid(unsafe_code)]
 
-mod former_names;
-
 #[doc(inline)]
 pub use faultline_ask as ask;
 #[doc(inline)]
 pub use faultline_core::*;
-#[doc(hidden)]
 pub use faultline_teaching::tour;
 #[doc(inline)]
 pub use faultline_teaching::{course, problem};
-#[doc(hidden)]
-pub use former_names::*;

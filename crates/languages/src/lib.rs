@@ -25,7 +25,6 @@ pub mod story;
 pub mod tag;
 
 pub use pack::Pack;
-#[doc(hidden)]
 pub use pack_entries::pack_appendix;
 
 /// The pack of Spanish.

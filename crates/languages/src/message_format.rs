@@ -62,7 +62,6 @@ fn write_literal(literal: &str, is_in_plural: bool, text: &mut String) {
 
 /// A message that was read.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Message {
     /// The compiled pattern.
     pub pattern: String,

@@ -38,7 +38,6 @@ impl<'a> Pack<'a> {
     }
 
     /// Adds the entries of another part of the same language.
-    #[doc(hidden)]
     pub fn add_part(&self, part: Pack<'static>) {
         self.added.borrow_mut().extend(part.entries);
     }

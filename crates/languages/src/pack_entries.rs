@@ -37,7 +37,6 @@ pub fn translation(entry: &Entry) -> Result<(u64, String), String> {
 ///
 /// # Errors
 /// The first mistake, with its line.
-#[doc(hidden)]
 pub fn pack_appendix(file: &str) -> Result<String, String> {
     let mut text = String::new();
     for entry in po::read(file)?.entries.iter().filter(|entry| entry.is_translated()) {

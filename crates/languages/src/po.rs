@@ -12,7 +12,6 @@ const NEW_HEADER: &str = "Project-Id-Version: Faultline\nLanguage:\nMIME-Version
 
 /// An English text with its translation.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Entry {
     /// The name of the PO file that it belongs in, without `.po`.
     pub part: String,
@@ -66,7 +65,6 @@ impl Entry {
 
 /// What a PO file says.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct File {
     /// The tag of its language in BCP 47; empty if its header has none.
     pub language: String,

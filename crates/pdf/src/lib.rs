@@ -26,7 +26,6 @@ const TOLERANCE: f64 = 0.02;
 
 /// A PDF file.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Document {
     /// Its content.
     pub bytes: Vec<u8>,
@@ -35,7 +34,6 @@ pub struct Document {
 }
 
 /// Writes the texts of a page, and then the fonts that these need.
-#[doc(hidden)]
 pub trait Typesetter {
     /// Draws one line so that it fills the rectangle. The y axis points down.
     fn draw(&mut self, content: &mut Content, rect: Rect, text: &str, font: Font);
@@ -56,7 +54,6 @@ pub fn paint(still: &Still, style: Style) -> Document {
 }
 
 /// The same with other fonts.
-#[doc(hidden)]
 #[must_use]
 pub fn paint_with(still: &Still, style: Style, typesetter: &mut dyn Typesetter) -> Document {
     let picture = still.picture(style);

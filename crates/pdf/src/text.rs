@@ -8,7 +8,6 @@ use std::collections::BTreeSet;
 use yore::code_pages::CP1252;
 
 /// How far the baseline is below the middle of a line, as a share of the font's size.
-#[doc(hidden)]
 pub const BASELINE: f32 = 0.35;
 
 /// Characters that Helvetica lacks, with their codes in another font.

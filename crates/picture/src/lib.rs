@@ -11,7 +11,6 @@
 mod base;
 mod input;
 
-#[doc(hidden)]
 pub mod animation;
 mod cells;
 mod graph;
@@ -20,7 +19,6 @@ mod figure;
 mod pointing;
 mod premise;
 mod caption;
-#[doc(hidden)]
 pub mod strip;
 mod top_line;
 mod grid;
@@ -28,17 +26,12 @@ mod charts;
 mod key_ring;
 mod lanes;
 mod tree;
-#[doc(hidden)]
 pub mod event_diagram;
-#[doc(hidden)]
 pub mod sequence;
-#[doc(hidden)]
 pub mod lower_views;
 mod plan;
 mod stage;
-#[doc(hidden)]
 pub mod partition;
-#[doc(hidden)]
 pub mod internal;
 
 pub use base::font::{FONT_FAMILY, Font};

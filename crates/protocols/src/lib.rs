@@ -109,7 +109,6 @@ pub mod websearch;
 mod shared;
 
 /// The logical clocks, for the diagrams that users draw. This is not a stable interface.
-#[doc(hidden)]
 pub mod internal {
     pub use crate::shared::causality::lamport_clock::{
         Timestamp, advance as advance_lamport_clock,

@@ -55,7 +55,6 @@ pub fn play(lab: &dyn Lab, text: &str) -> Outcome {
 }
 
 /// The same without any advice.
-#[doc(hidden)]
 pub fn play_plainly(lab: &dyn Lab, text: &str) -> Outcome {
     reading::read(lab, text).map_or_else(playing::refused, |script| playing::play(&script))
 }

@@ -7,7 +7,6 @@ use crate::reading::{self, ReadLine, lines};
 use faultline_kernel::Time;
 
 /// The beginning of a script, to which `at` lines can be added.
-#[non_exhaustive]
 pub struct Beginning {
     /// Its lines as their author wrote them.
     pub text: String,

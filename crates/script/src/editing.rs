@@ -14,7 +14,6 @@ use faultline_sim::{Input, Override, Party};
 use serde_json::Value;
 
 /// The words of one protocol.
-#[non_exhaustive]
 pub struct Glossary {
     /// Its requests, each with placeholders in capitals.
     pub requests: Vec<String>,
@@ -29,13 +28,10 @@ pub struct Glossary {
     /// The fields of its nodes, each with a description of its values.
     pub fields: Vec<(&'static str, String)>,
     /// Its lines in the words of its field.
-    #[doc(hidden)]
     pub phrasebook: crate::Phrasebook,
     /// The roles that its first line takes, each with its names.
-    #[doc(hidden)]
     pub roles: Vec<&'static str>,
     /// What its conditions can ask.
-    #[doc(hidden)]
     pub declarations: Declarations,
 }
 

@@ -20,9 +20,7 @@ mod view_line;
 mod timed_lines;
 
 pub use advice::{play, play_plainly};
-#[doc(hidden)]
 pub use base::declarations::Declarations;
-#[doc(hidden)]
 pub use base::fact::Fact;
 pub use base::lab::{Lab, ProtocolFacts};
 pub use base::limits::{BYTES_MAX, LINES_MAX, NODES_MAX, WORK_MAX};
@@ -30,35 +28,23 @@ pub use base::phrasebook::{Period, Phrasebook, Role};
 pub use base::plan::{GESTURE, Plan, Slider};
 pub use base::report::{Line, Remark, RemarkKind};
 pub use base::vocabulary::{Ballots, Request, Vocabulary};
-#[doc(hidden)]
 pub use base::wording::time_text;
-#[doc(hidden)]
 pub use beginnings::{Beginning, beginnings};
 pub use editing::{Glossary, glossary, line_for, line_forms};
 pub use helping::completion::suggestions;
 pub use playing::{Outcome, Watch, goal_time, plan, watch_goal};
-#[doc(hidden)]
 pub use playing::{Review, Verdict, goal_keys, review};
-#[doc(hidden)]
 pub use reading::amounts;
-#[doc(hidden)]
 pub use reading::origin::origin_in;
 pub use reading::outline::{Continuation, LineKind, OutlineLine};
 pub use reading::outline::{continuation, first_line, outline, title};
 pub use reading::recognition::{is_script, is_script_in, protocol_name};
-#[doc(hidden)]
 pub use reading::recognition_in_mail::is_in_mail;
 pub use reading::solutions::with_setting;
-#[doc(hidden)]
 pub use reading::substance::{Asked, Substance, substance};
-#[doc(hidden)]
 pub use reading::variation::Variation;
-#[doc(hidden)]
 pub use spelling::{Speller, latency_text, percent_text};
-#[doc(hidden)]
 pub use story_writing::node_edits::{name_node, place_node};
-#[doc(hidden)]
 pub use story_writing::{Lack, WrittenStory, write_story};
-#[doc(hidden)]
 pub use timed_lines::{lines_at, timed_from};
 pub use view_line::{LineEdit, view_line};

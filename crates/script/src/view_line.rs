@@ -8,7 +8,6 @@ const USUAL_VIEW: &str = "graph";
 
 /// A line that is added to a script, or takes the place of another.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct LineEdit {
     /// The number of the line that it replaces, or below which it is added.
     pub line: usize,

@@ -19,7 +19,6 @@ pub const LINK_QUEUE_MAX: u32 = 1_000;
 
 /// The limits of a link. Each direction has them for itself.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Bandwidth {
     /// Its capacity in kbit/s, at least 1.
     pub kbps: u32,
@@ -29,7 +28,6 @@ pub struct Bandwidth {
 
 /// One direction of a link with a capacity, at one moment.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct LinkLoad {
     /// The sender.
     pub from: NodeId,

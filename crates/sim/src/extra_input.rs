@@ -17,7 +17,6 @@ const BALLOT: &str = "\nballot\n";
 /// An intervention for which [`Input`] has no variant. `Input::from` wraps it, and
 /// [`Input::extra`] unwraps it.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub enum ExtraInput {
     /// From now on every message waits for [`Input::Deliver`] or [`Input::Drop`], and every timer
     /// for [`Input::Fire`]. Writes to disk finish at once. `Hold { on: false }` ends this.
@@ -200,7 +199,6 @@ impl<R> Input<R> {
     }
 
     /// The steps that it waits for, if it is an [`ExtraInput::Yield`].
-    #[doc(hidden)]
     #[must_use]
     pub fn yielded_steps(&self) -> Option<u32> {
         let Self::Fire { timer, .. } = self else { return None };

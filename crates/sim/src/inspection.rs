@@ -22,7 +22,6 @@ impl World {
     }
 
     /// The roles that a node has although it is shown in another.
-    #[doc(hidden)]
     #[must_use]
     pub fn hidden_roles(&self, node: NodeId) -> Vec<u8> {
         self.protocol.hidden_roles(&self.members()[node.index()])
@@ -44,7 +43,6 @@ impl World {
     }
 
     /// Whether a message or an answer of a node waits for its disk.
-    #[doc(hidden)]
     #[must_use]
     pub fn waits_for_disk(&self, node: NodeId) -> bool {
         let outbox = &self.state.runtimes[node.index()].outbox;

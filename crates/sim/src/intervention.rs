@@ -13,7 +13,6 @@ use faultline_kernel::{Damage, NodeId, Span, SpanRange};
 
 /// A decoded input. The variants of [`Input`] and [`ExtraInput`] describe the fields.
 #[derive(Clone, PartialEq, Debug)]
-#[doc(hidden)]
 pub enum Intervention<'a, R> {
     /// A node crashes.
     Crash { node: NodeId },
@@ -70,7 +69,6 @@ pub enum Intervention<'a, R> {
 
 /// What a node would otherwise choose for itself.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[doc(hidden)]
 pub enum Choice {
     /// The next partner that it picks.
     Partner(NodeId),
@@ -80,7 +78,6 @@ pub enum Choice {
 
 /// A new value for a setting. A range is as it was written, and may be reversed.
 #[derive(Clone, Copy, PartialEq, Debug)]
-#[doc(hidden)]
 pub enum Setting<'a> {
     /// The share of all messages that is lost.
     Loss { ppm: u32 },
@@ -98,7 +95,6 @@ pub enum Setting<'a> {
 
 /// What is done to a message in flight.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[doc(hidden)]
 pub enum MessageAction {
     /// It is lost.
     Drop,
@@ -112,7 +108,6 @@ pub enum MessageAction {
 
 impl<R> Input<R> {
     /// What this input means. This is not a stable interface.
-    #[doc(hidden)]
     #[must_use]
     pub fn decode(&self) -> Intervention<'_, R> {
         let range = |min, max| SpanRange { min: Span(min), max: Span(max) };

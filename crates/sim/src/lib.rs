@@ -8,7 +8,6 @@
 #![forbid(unsafe_code)]
 #![warn(clippy::float_arithmetic, clippy::disallowed_types, clippy::cast_possible_truncation)]
 
-mod former_names;
 mod node_cx;
 mod stable_period;
 mod log_encoding;
@@ -33,7 +32,6 @@ mod input;
 mod extra_input;
 mod inspection;
 mod intervention;
-#[doc(hidden)]
 pub mod internal;
 mod damage_and_members;
 mod apply_intervention;
@@ -65,10 +63,7 @@ pub use client_history::{ClientEvent, ClientRecord};
 pub use client_state::{CLIENTS_MAX, ClientId, Party};
 pub use dyn_protocol::ErasedValue;
 pub use extra_input::ExtraInput;
-#[doc(hidden)]
-pub use former_names::*;
 pub use illustrator::Illustrator;
-#[doc(hidden)]
 pub use input::is_in_crash_share;
 pub use input::{Input, MessageId, ScheduledInput};
 pub use log::{AnswerFate, EventKind, Log, LossReason, MarkLevel, NO_EVENT, Record, RequestFate};
@@ -81,7 +76,6 @@ pub use pace::Pace;
 pub use position::Counting;
 pub use recipe::{Recipe, SimConfig};
 pub use run::{Progress, Run};
-#[doc(hidden)]
 pub use watched_delivery::WatchedDelivery;
 pub use workload::Workload;
 pub use world::World;

@@ -31,7 +31,6 @@ impl MeasuredWaits {
 
 impl Log {
     /// For the event in which a timer ran out, the time since its node set it.
-    #[doc(hidden)]
     #[must_use]
     pub fn waited(&self, event: u32) -> Option<Span> {
         let timeout = self.get(event).filter(|record| record.kind() == EventKind::Timer)?;

@@ -49,21 +49,18 @@ impl Narrator {
     }
 
     /// See [`Protocol::reasons`].
-    #[doc(hidden)]
     #[must_use]
     pub fn reasons(self, delivery: &WatchedDelivery) -> Option<Reasons> {
         (self.reasons)(delivery)
     }
 
     /// See [`Protocol::message_rows`].
-    #[doc(hidden)]
     #[must_use]
     pub fn message_rows(self, world: &World, flight: &FlightView) -> Option<Vec<Phrase>> {
         (self.message_rows)(world.protocol.any(), flight.slot)
     }
 
     /// Whether a node has the same memory and disk in two worlds of this protocol.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_unchanged(self, before: &World, after: &World, node: NodeId) -> bool {
         (self.is_unchanged)(before, after, node) == Some(true)

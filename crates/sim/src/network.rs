@@ -144,7 +144,6 @@ impl Network {
     }
 
     /// How long writes to the disk of a node take.
-    #[doc(hidden)]
     #[inline]
     #[must_use]
     pub fn disk(&self, node: NodeId) -> SpanRange {

@@ -42,7 +42,6 @@ pub(crate) struct EarlyMessage<M> {
 
 impl Log {
     /// What has become of the message of a delivery within the first `events` events.
-    #[doc(hidden)]
     #[must_use]
     pub fn reception(&self, delivery: u32, events: u32) -> Reception {
         let first = self.wait_index(delivery).and_then(|it| self.wait_index(self.waits[it].first));
@@ -51,7 +50,6 @@ impl Log {
 
     /// The latest deliveries within the first `events` events whose messages had to wait, the last
     /// one first.
-    #[doc(hidden)]
     pub fn early_deliveries(&self, events: u32) -> impl Iterator<Item = u32> {
         let count = self.waits.partition_point(|wait| wait.delivery < events);
         self.waits[..count].iter().rev().take(WAITS_MAX).map(|wait| wait.delivery)

@@ -13,7 +13,6 @@ const STRIDE: u32 = 256;
 /// What a stored position counts.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, serde::Serialize, serde::Deserialize)]
 #[serde(rename_all = "kebab-case")]
-#[non_exhaustive]
 pub enum Counting {
     /// Events, without *late notes*: those of kinds that the protocol gained after positions were
     /// first stored in this way.

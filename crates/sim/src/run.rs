@@ -318,13 +318,11 @@ impl Run {
 
     /// Adds an intervention after all others, as if the scenario had it. Its time must be later
     /// than all that has been played.
-    #[doc(hidden)]
     pub fn plan(&mut self, at: Time, input: Input<ErasedValue>) {
         self.inputs.push(ScheduledInput { at, after: None, input });
     }
 
     /// Like [`Run::plan`], but among the interventions that have not acted yet.
-    #[doc(hidden)]
     pub fn plan_at_index(&mut self, index: usize, at: Time, input: Input<ErasedValue>) {
         self.inputs.insert(index, ScheduledInput { at, after: None, input });
     }

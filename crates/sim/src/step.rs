@@ -148,7 +148,6 @@ impl World {
     }
 
     /// How many steps have happened at a time, which is not in the past.
-    #[doc(hidden)]
     #[must_use]
     pub fn steps_at(&self, time: Time) -> u32 {
         if time == self.state.now { self.state.steps - self.state.earlier_steps } else { 0 }

@@ -301,7 +301,6 @@ impl World {
     }
 
     /// What the clock of each node shows at a time.
-    #[doc(hidden)]
     #[must_use]
     pub fn clocks_at(&self, now: Time) -> Vec<Time> {
         self.state.runtimes.iter().map(|it| it.clock.local(now)).collect()

@@ -3,14 +3,10 @@
 //! A swarm is generic over its protocol, so its code is compiled where both are named: here. In
 //! `lab`, which is optimised for size, a million nodes would take a third longer.
 
-mod former_names;
-
 use faultline_kernel::{NodeId, Protocol, ProtocolConfig, Span};
 use faultline_protocols as protocols;
 use faultline_sim::swarm::{DynSwarm, Swarm, TimeModel};
 use faultline_sim::{ErasedValue, Recipe, ScheduledInput, SimConfig};
-#[doc(hidden)]
-pub use former_names::*;
 
 /// Everything that determines a swarm.
 pub struct SwarmConfig<'a> {

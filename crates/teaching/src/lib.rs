@@ -5,6 +5,5 @@
 #![forbid(unsafe_code)]
 
 pub mod problem;
-#[doc(hidden)]
 pub mod tour;
 pub mod course;

@@ -43,7 +43,6 @@ pub struct Options {
 
 /// What the user says about the check of a history. Begin with [`Default::default`].
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct CheckOptions {
     /// The models that transactions must satisfy. Without any, Maelstrom's default.
     pub consistency_models: Vec<ConsistencyModel>,
@@ -51,7 +50,6 @@ pub struct CheckOptions {
 
 /// A trace that was read.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Imported {
     /// Its recording.
     pub recording: Recording,

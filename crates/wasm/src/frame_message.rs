@@ -23,7 +23,6 @@ pub const FRAME_FEATURES: &[&str] = &["key", "setTheme", "getSteps", "focus"];
 
 /// A request that only a frame takes.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub enum FrameRequest {
     /// Do what Page Down does, or else Page Up.
     Key {

@@ -7,17 +7,13 @@
 
 #![forbid(unsafe_code)]
 
-mod former_names;
 pub mod frame_message;
 pub mod host_message_handler;
 pub mod host_message;
 #[cfg(feature = "module")]
 mod lab_class;
 pub mod result_message;
-#[doc(hidden)]
 pub mod view_options;
 
-#[doc(hidden)]
-pub use former_names::*;
 #[cfg(feature = "module")]
 pub use lab_class::Lab;

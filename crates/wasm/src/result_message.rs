@@ -25,7 +25,6 @@ pub const RESULT_FEATURES: &[&str] = &["resume", "getResults"];
 
 /// A request of the host about results.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub enum ResultRequest {
     /// From now on the host keeps the reader's progress, in place of the browser.
     Resume {
@@ -79,7 +78,6 @@ fn resume(look: HostFieldReader) -> Result<ResultRequest, String> {
 /// A message to the host about results. Steps, answers and items count from 1 in it.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[serde(tag = "type", rename_all = "camelCase")]
-#[non_exhaustive]
 pub enum ResultMessage {
     /// The run has decided a question that the reader has answered.
     Answer {
@@ -114,7 +112,6 @@ pub enum ResultMessage {
 
 /// A question and its first answer.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[non_exhaustive]
 pub struct AnswerReport {
     /// The number of its step.
     pub step: usize,
@@ -130,7 +127,6 @@ pub struct AnswerReport {
 
 /// A task.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[non_exhaustive]
 pub struct TaskReport {
     /// The number of its step.
     pub step: usize,
@@ -144,7 +140,6 @@ pub struct TaskReport {
 
 /// What the reader has done in a story.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
-#[non_exhaustive]
 pub struct StoryReport {
     /// The key of the story; `None` if the scenario has none.
     pub story: Option<String>,
@@ -162,7 +157,6 @@ pub struct StoryReport {
 
 /// How a course stands.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[non_exhaustive]
 pub struct CourseReport {
     /// The id of the course.
     pub course: String,

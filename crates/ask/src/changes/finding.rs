@@ -17,7 +17,6 @@ pub enum Verdict {
 
 /// The end of an inquiry.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Finding {
     /// The answer.
     pub verdict: Verdict,

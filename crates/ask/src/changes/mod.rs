@@ -19,7 +19,6 @@ use faultline_core::{Error, Scenario, nearest_first};
 
 /// Another wording for a line of the pseudocode. Its texts have `**` around keywords.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Change {
     /// The id of its protocol.
     pub protocol: &'static str,

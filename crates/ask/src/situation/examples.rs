@@ -5,7 +5,6 @@ use crate::texts::text;
 
 /// A situation with a title.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Example {
     /// Its name in addresses.
     pub id: &'static str,

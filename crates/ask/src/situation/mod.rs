@@ -91,14 +91,12 @@ impl Situation {
     }
 
     /// The protocol that a text is about, judging by its words and by the question.
-    #[doc(hidden)]
     #[must_use]
     pub fn protocol_of_text(text: &str, question: Question) -> &'static str {
         Self::protocols_of_text(text, question)[0]
     }
 
     /// The same, or both protocols if the text may be about either.
-    #[doc(hidden)]
     #[must_use]
     pub fn protocols_of_text(text: &str, question: Question) -> &'static [&'static str] {
         let is_read_as = |protocol| Self::from_text(protocol, text).is_ok();
@@ -139,7 +137,6 @@ impl Situation {
     }
 
     /// A moment in the run of a scenario.
-    #[doc(hidden)]
     pub fn from_world(scenario: &Scenario, world: &World) -> Result<Self, Error> {
         let (state, origin) = from_run::at_moment(scenario, world)?;
         Self::checked(state, origin)

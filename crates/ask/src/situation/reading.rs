@@ -8,7 +8,6 @@ use faultline_core::NodeId;
 
 /// What the solvers take a situation to be.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Reading {
     /// The protocol, the size of the cluster and its quorums, who is down or cut off, and what was
     /// assumed or left out when the situation was read.

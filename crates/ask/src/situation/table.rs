@@ -6,7 +6,6 @@ use faultline_core::{Error, NodeId};
 
 /// All that an editor shows.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Table {
     /// One for each kind of node.
     pub groups: Vec<Group>,
@@ -18,7 +17,6 @@ pub struct Table {
 
 /// Nodes that have the same fields.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Group {
     /// Such as `Servers`.
     pub title: String,
@@ -34,7 +32,6 @@ pub struct Group {
 
 /// The cells of a node.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Row {
     /// Its id.
     pub node: NodeId,
@@ -52,7 +49,6 @@ pub struct Row {
 
 /// A field or an entry.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Cell {
     /// Where it is.
     pub place: Place,
@@ -68,7 +64,6 @@ pub struct Cell {
 
 /// A change to a situation.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Edit {
     /// Types a text into a cell, or into the one after the last entry. An empty text clears a
     /// field, and removes an entry.

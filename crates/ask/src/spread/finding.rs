@@ -15,7 +15,6 @@ const NEARLY_ALL: f64 = 0.99;
 ///
 /// A curve has the share of the sites that know the rumour after each round, from round 0.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Finding {
     /// The answer in one sentence.
     pub sentence: String,

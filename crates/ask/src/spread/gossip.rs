@@ -16,7 +16,6 @@ pub fn is_offered(protocol: &str) -> bool {
 
 /// A system in which one site starts a rumour.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Gossip {
     /// How many sites there are.
     pub nodes: u32,
@@ -32,7 +31,6 @@ pub struct Gossip {
 
 /// How the rumour gets from one site to another.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Direction {
     /// Sites that know it send it to their partners.
     Push,

@@ -5,7 +5,6 @@ use super::stale_reads;
 
 /// Something in a history that a serial execution cannot produce.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Anomaly {
     /// Transactions that each must come before the next, and the last before the first.
     Cycle {
@@ -105,7 +104,6 @@ pub enum Anomaly {
 
 /// One transaction must come before another.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Dependency {
     /// The index of the transaction that comes first.
     pub from: usize,
@@ -117,7 +115,6 @@ pub struct Dependency {
 
 /// Why one transaction must come before another.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Reason {
     /// The second overwrote the first one's value, or appended after it.
     WriteWrite {
@@ -151,7 +148,6 @@ pub enum Reason {
 
 /// The kind of an [`Anomaly`], without its proof.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-#[non_exhaustive]
 pub enum AnomalyKind {
     /// See [`Anomaly::GarbageRead`].
     GarbageRead,
@@ -188,7 +184,6 @@ pub struct CycleKind {
 
 /// The classes of cycles, the most severe first. A model that forbids one forbids those before it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-#[non_exhaustive]
 pub enum Shape {
     /// Only write-write dependencies.
     G0,
@@ -204,7 +199,6 @@ pub enum Shape {
 
 /// An order between transactions that does not come from their reads and writes.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-#[non_exhaustive]
 pub enum Order {
     /// None is needed.
     None,

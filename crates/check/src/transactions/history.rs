@@ -2,7 +2,6 @@
 
 /// What a key holds.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum DataType {
     /// A list, to which a write appends one element.
     List,
@@ -38,7 +37,6 @@ pub enum Outcome {
 
 /// A read or a write. Keys and values are only compared, so any numbering of them will do.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum MicroOp {
     /// A read of a whole key.
     Read {

@@ -34,7 +34,6 @@ use key::Key;
 
 /// The result of a check. The history is valid if `forbidden` is empty and there is no `doubt`.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Report {
     /// The anomalies that one of the models forbids.
     pub forbidden: Vec<Anomaly>,
@@ -46,7 +45,6 @@ pub struct Report {
 
 /// Why a history cannot be called valid, although no forbidden anomaly may have been found.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Doubt {
     /// No transaction is known to depend on another one, so there was no order to check.
     NoDependencies,

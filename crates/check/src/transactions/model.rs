@@ -6,7 +6,6 @@ macro_rules! models {
         /// What the transactions of a database promise. It is defined by the anomalies that it
         /// forbids.
         #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-        #[non_exhaustive]
         pub enum ConsistencyModel {
             $($(#[$doc])+ $variant,)+
         }

@@ -30,7 +30,6 @@ pub type Values = BTreeMap<String, Option<f64>>;
 
 /// How two runs differ.
 #[derive(Clone, PartialEq, Debug, Default)]
-#[non_exhaustive]
 pub struct Differences {
     /// Both were measured from their start to this time.
     pub until: Time,

@@ -122,7 +122,6 @@ impl ManyRuns {
     }
 
     /// In how many of them a line of the script cannot happen.
-    #[doc(hidden)]
     #[must_use]
     pub fn unplayable(&self) -> usize {
         self.unplayable

@@ -17,7 +17,6 @@ pub use crate::base::metric_description::MetricDescription;
 pub use metric_descriptions::metrics;
 pub use over_time::MetricOverTime;
 pub use run_key::run_key;
-#[doc(hidden)]
 pub use telling::{TellingMetric, decision_metrics, named_metrics, settling_time, telling_metrics};
 
 use crate::base::spread_metrics::SpreadMetric;
@@ -33,10 +32,6 @@ use service::{Fate, Service, is_attempt, mean_wait};
 pub(crate) use service::{service, wait_percentile};
 use std::collections::BTreeMap;
 pub(crate) use telling::say;
-
-// What commit 2356e37d calls them, for programs that were written against it.
-#[doc(hidden)]
-pub use self::{MetricDescription as MetricListing, run_key as key};
 
 /// What is counted for every protocol: its name, its unit, and what it is.
 const COMMON_METRICS: [(&str, &str, &str, CommonMetric); 10] = [

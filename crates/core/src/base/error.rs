@@ -40,13 +40,11 @@ impl Error {
         &self.0.message
     }
 
-    #[doc(hidden)]
     pub fn new(message: impl Into<String>) -> Self {
         Self(Box::new(PathAndMessage { path: Vec::new(), message: message.into() }))
     }
 
     /// The same error, in a part of a larger whole.
-    #[doc(hidden)]
     pub fn within(mut self, step: impl Into<PathStep>) -> Self {
         self.0.path.insert(0, step.into());
         self

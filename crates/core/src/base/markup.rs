@@ -7,7 +7,6 @@ use faultline_picture::internal::is_ideographic;
 
 /// How a part of a text is set.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Style {
     /// As the text around it.
     Plain,

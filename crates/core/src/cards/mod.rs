@@ -32,7 +32,6 @@ pub enum Foresight {
 
 /// What a card shows above its actions.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Card {
     /// Its subject, as in "RequestVote, n4 → n2".
     pub title: String,
@@ -44,7 +43,6 @@ pub struct Card {
 
 /// A row of a card.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Field {
     /// Its name.
     pub label: String,
@@ -54,7 +52,6 @@ pub struct Field {
 
 /// An outcome and its reason.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Verdict {
     /// The outcome in a few words, as in "n2 will refuse."
     pub headline: String,

@@ -193,7 +193,6 @@ pub async fn load(protocol: &str) -> bool {
 
 /// Loads what the playground of a protocol needs. For the first protocol that is much less than
 /// its stories and its other views. Returns `false` if that fails.
-#[doc(hidden)]
 pub async fn load_playground(protocol: &str) -> bool {
     #[cfg(feature = "chunks")]
     if protocol == CATALOGUE[0].id && CATALOGUE[0].loaded.get().is_none() {

@@ -10,14 +10,9 @@ pub use crate::base::truncate::truncate_middle;
 use crate::catalogue::protocol_catalogue::{self, LoadableProtocol};
 use faultline_foreign::TimeScale;
 use faultline_kernel::{Span, Time, Value};
-#[doc(hidden)]
 pub use faultline_picture::internal::is_ideographic;
 pub(crate) use faultline_picture::internal::{count_words, decimal};
 use std::sync::{LazyLock, OnceLock};
-
-// What commit 2356e37d calls them, for programs that were written against it.
-#[doc(hidden)]
-pub use self::{MessageTable as Table, TextArgument as Arg, truncate_middle as shortened};
 
 /// Ids and patterns of messages, sorted by id.
 pub type MessageTable = Vec<(&'static str, &'static str)>;
@@ -182,7 +177,6 @@ pub(crate) fn ids_starting_with(prefix: &str) -> impl Iterator<Item = &'static s
 }
 
 /// A text in the data of a run. Only the colours that the library uses as values are translated.
-#[doc(hidden)]
 pub fn data(text: &str) -> String {
     language().and_then(|_| say_if_known(&["data", text], &[])).unwrap_or_else(|| text.to_owned())
 }

@@ -32,7 +32,6 @@ pub struct Exercise(usize);
 /// What a student is told. Paragraphs are separated by an empty line, and code stands between
 /// grave accents.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct ExerciseText {
     /// What the nodes must do.
     pub task: String,
@@ -43,7 +42,6 @@ pub struct ExerciseText {
 }
 
 impl ExerciseText {
-    #[doc(hidden)]
     pub fn new(task: String, messages: Vec<[String; 2]>, hint: String) -> Self {
         Self { task, messages, hint }
     }
@@ -186,7 +184,6 @@ pub enum CheckResult {
 
 /// A run of a check that is not valid.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct FailedRun {
     /// Its number, from 1.
     pub number: usize,
@@ -206,7 +203,6 @@ impl ExerciseCheck {
     }
 
     /// The same for any runs of a program.
-    #[doc(hidden)]
     pub fn of_runs(runs: Vec<Scenario>) -> Result<Self, Error> {
         // In a run, an engine that does not work would look like a wrong program.
         faultline_code::try_host().map_err(Error::new)?;
@@ -214,7 +210,6 @@ impl ExerciseCheck {
     }
 
     /// Continues after a failed run as if it had passed.
-    #[doc(hidden)]
     pub fn skip_run(&mut self) {
         (self.passed, self.playing) = (self.passed + 1, None);
     }

@@ -35,7 +35,6 @@ const LOG_LOOKBACK: u32 = 200_000;
 
 /// What a program has written for the reader, or why it has failed.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct LogEntry {
     /// Its event.
     pub event: u32,

@@ -18,7 +18,6 @@ const LOSSES_READ_MAX: usize = 100;
 
 /// What is known about a program from its run.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Report {
     /// Whether the test has ended. Before that only failures of the program are found.
     pub is_final: bool,
@@ -36,7 +35,6 @@ pub struct Report {
 
 /// One thing that went wrong.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Finding {
     /// Its kind.
     pub fault: Fault,

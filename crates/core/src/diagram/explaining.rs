@@ -64,7 +64,6 @@ impl Diagram {
         written(&self.timestamp(event, clock), clock)
     }
 
-    #[doc(hidden)]
     pub fn list_related(&self, event: &Event, relation: Relation) -> String {
         let id = match relation {
             Relation::Before => "diagram-before",
@@ -78,7 +77,6 @@ impl Diagram {
         say(id, &[("event", event.name.as_str().into()), ("count", count), ("events", events)])
     }
 
-    #[doc(hidden)]
     pub fn explain_timestamp(&self, event: &Event, clock: Clock) -> String {
         let (senders, start) = (self.senders(event), Event::default());
         let names: Vec<String> = senders.iter().map(|sender| sender.name.clone()).collect();
@@ -95,7 +93,6 @@ impl Diagram {
         say(&["diagram-why-", clock.id()].concat(), &arguments)
     }
 
-    #[doc(hidden)]
     pub fn explain_order(&self, one: &Event, other: &Event) -> String {
         let id = match one.relation_to(other) {
             Relation::After => return self.explain_order(other, one),
@@ -113,7 +110,6 @@ impl Diagram {
         say(id, &arguments)
     }
 
-    #[doc(hidden)]
     pub fn explain_cut(&self) -> String {
         self.explain_consistency(self.cut.as_deref().unwrap_or_default())
     }

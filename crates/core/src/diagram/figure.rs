@@ -48,7 +48,6 @@ impl Diagram {
     }
 
     /// In a story, timestamps appear as their events take place, and conclusions after the last.
-    #[doc(hidden)]
     pub fn figure_at(&self, story_time: Option<Time>) -> EventDiagram {
         let concludes = story_time.map_or(self.ask.is_none(), |now| now >= self.end());
         let selected = self.selected.first().filter(|_| concludes).map(|name| self.event(name));

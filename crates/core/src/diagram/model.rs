@@ -12,7 +12,6 @@ pub(super) const ORPHAN: [bool; 2] = [false, true];
 
 /// A diagram that was checked and stamped. Its parts refer to events by their names.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Diagram {
     /// Its heading, which may be empty.
     pub title: String,
@@ -116,7 +115,6 @@ impl Event {
         }
     }
 
-    #[doc(hidden)]
     pub fn node(&self) -> NodeId {
         NodeId(self.process as u32)
     }
@@ -151,7 +149,6 @@ impl Diagram {
     }
 
     /// The events whose messages this one receives.
-    #[doc(hidden)]
     pub fn senders(&self, event: &Event) -> Vec<&Event> {
         let received = self.messages.iter().filter(|message| message.to == event.name);
         received.map(|message| self.event(&message.from)).collect()
@@ -198,7 +195,6 @@ impl Diagram {
     }
 
     /// When an event takes place in the run.
-    #[doc(hidden)]
     pub fn time_of(&self, name: &str) -> Time {
         Time((self.index(name) as u64 + 1) * STEP_US)
     }

@@ -13,7 +13,6 @@ const CHOICES: usize = 4;
 
 impl Diagram {
     /// A moment before the first event.
-    #[doc(hidden)]
     pub const START: Time = Time(STEP_US / 2);
 
     /// The questions that suit the selection, or else the last event, and the cut.

@@ -32,7 +32,6 @@ const PUZZLE_INPUTS: [&str; 15] = [
 
 /// A run that violates a property. The simulator has played it.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct CounterExample {
     /// The id of the property.
     pub property: &'static str,
@@ -50,7 +49,6 @@ pub struct CounterExample {
 
 /// A step of a counter-example.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct CounterStep {
     /// What happens, in the sentences of the run's events.
     pub text: String,

@@ -16,7 +16,6 @@ pub enum Answer {
 
 /// The end of a search.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Outcome {
     /// The answer.
     pub answer: Answer,

@@ -20,7 +20,6 @@ const DELAYS_MAX: usize = 8;
 
 /// A question, with the bounds, the network and the rules that the user has chosen.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Question {
     /// The id of its protocol.
     pub protocol: &'static str,
@@ -38,7 +37,6 @@ pub struct Question {
 
 /// A number that limits the search.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Bound {
     /// A knob, or one of `requests`, `timeouts`, `crashes`, `duplicates` and `delays`.
     pub id: &'static str,
@@ -54,7 +52,6 @@ pub struct Bound {
 
 /// A rule of the protocol.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Rule {
     /// The knob that breaks it.
     pub id: &'static str,
@@ -205,7 +202,6 @@ impl Question {
     ///
     /// # Errors
     /// If a choice is not offered, or the protocol is not loaded.
-    #[doc(hidden)]
     pub fn setup(&self, bytes_max: usize) -> Result<(&'static Explorer, Setup), Error> {
         let explorer = explorer(self.protocol).ok_or_else(|| Error::new("it has no questions"))?;
         let ids = explorer.questions.iter().map(|it| it.id).collect();

@@ -26,7 +26,6 @@ enum Stage {
 
 /// How far a search is.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Progress {
     /// How many states were first reached after 0, 1, 2, … steps. With messages in order, this
     /// starts again whenever the search allows one more delay.

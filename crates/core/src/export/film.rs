@@ -14,7 +14,6 @@ use crate::playground::JournalLine;
 use crate::{Command, Error, Scenario, StepView, StoryView};
 use std::collections::VecDeque;
 
-#[doc(hidden)]
 pub use super::subtitles::usual_ends;
 
 /// How long a frame in motion is shown, in milliseconds.
@@ -31,7 +30,6 @@ const READING_MS_MAX: u32 = 30_000;
 
 /// What a film shows.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum FilmPart {
     /// The story from its beginning to its last step.
     WholeStory,
@@ -56,7 +54,6 @@ impl FilmPart {
 
 /// What comes next in a film.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum FilmProgress {
     /// The run is being computed: ask again.
     Working,

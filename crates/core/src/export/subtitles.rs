@@ -16,7 +16,6 @@ const REASON_WORD_MS: u32 = 220;
 
 /// The events of the lines of a journal with which its film begins and ends by default: its maker's
 /// first action, and the last line that is more than an attempt.
-#[doc(hidden)]
 #[must_use]
 pub fn usual_ends(session: &Session, journal: &[JournalLine]) -> Option<[u32; 2]> {
     let since = first_own_event(session);

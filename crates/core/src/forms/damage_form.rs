@@ -10,7 +10,6 @@ use faultline_sim::{Condition, ExtraInput};
 
 /// A part of a node's state that can be damaged.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct DamageForm {
     /// Its name.
     pub label: String,

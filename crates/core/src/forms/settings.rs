@@ -71,7 +71,6 @@ pub struct SettingRow {
 
 /// A setting that chooses one of several variants.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct SettingChoice {
     /// Its name, without the list of its values.
     pub name: String,
@@ -115,7 +114,6 @@ impl Session {
     }
 
     /// The same row with the size of a majority, if it is a quorum whose value 0 stands for that.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_real_value(&self, row: SettingRow) -> SettingRow {
         let protocol = self.protocol_entry();

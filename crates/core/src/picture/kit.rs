@@ -58,14 +58,12 @@ pub(super) fn sequence_view() -> Option<SequenceView> {
 static POINTING: OnceLock<&Explaining> = OnceLock::new();
 
 /// Lets the page draw what the steps of a story point at, even if it has loaded no protocol.
-#[doc(hidden)]
 pub fn enable_pointing() {
     POINTING.get_or_init(|| &EXPLAINING);
 }
 
 /// Whether the page has to call [`enable_pointing`] for the stories of a protocol. All but the
 /// first bring that code along.
-#[doc(hidden)]
 #[must_use]
 pub fn needs_pointing(protocol: &str) -> bool {
     protocol == crate::sources::library::first_protocol()

@@ -16,20 +16,16 @@ pub(crate) mod sequence;
 mod stale_reads;
 
 pub(crate) use direction::{Direction, Remark};
-#[doc(hidden)]
 pub use faultline_picture::internal::{TextLine, is_right_to_left};
-#[doc(hidden)]
 pub use faultline_picture::sequence::VIEW as SEQUENCE_VIEW;
 pub use faultline_picture::{
     COLOUR_NAMES, CardPart, Colour, Explanation, FONT_FAMILY, Font, Mark, Paint, Picture, Point,
     PossibleTarget, Rect, SIZE_MAX, SIZE_MIN, Shape, Subject,
 };
-#[doc(hidden)]
 pub use faultline_picture::{animation, partition};
 pub(crate) use kit::ALL_FIGURES;
 #[cfg(feature = "chunks")]
 pub(crate) use kit::GRIDS_ONLY;
-#[doc(hidden)]
 pub use kit::{enable_pointing, enable_sequence_view, needs_pointing};
 pub(crate) use message_words::{leader_colours, message_words};
 

@@ -9,7 +9,6 @@ use faultline_sim::ExtraInput;
 
 /// The branch that is shown, up to its moment, as a run that belongs to the reader: it has no
 /// story, no plan and no end, its picture hides nothing, and its timers run.
-#[doc(hidden)]
 #[must_use]
 pub fn carried(session: &Session) -> Scenario {
     without_story(session, session.scenario_until_now())
@@ -37,7 +36,6 @@ pub(super) fn without_story(session: &Session, mut run: Scenario) -> Scenario {
 }
 
 /// Whether a run began in its protocol's playground. Only then does a course count its goals.
-#[doc(hidden)]
 #[must_use]
 pub fn began_in_playground(run: &Scenario) -> bool {
     library::scenario(&run.protocol, PLAYGROUND).is_ok_and(|start| {

@@ -30,7 +30,6 @@ pub fn explain_change(session: &Session, before: &ControlRow) -> Option<Sentence
 
 /// Removes the last sentence of [`explain_change`], which says what to try, for a reader who has
 /// set up an experiment already.
-#[doc(hidden)]
 #[must_use]
 pub fn without_advice(mut change: SentenceRow) -> SentenceRow {
     let text = change.text.trim_end_matches('。');
@@ -50,7 +49,6 @@ pub fn explain_swarm_change(swarm: &Scenario, before: &ControlRow) -> Option<Sen
 }
 
 /// The arguments that [`explain_change`] gives to its message, for tests.
-#[doc(hidden)]
 #[must_use]
 pub fn change_arguments(session: &Session, before: &ControlRow) -> Option<Arguments> {
     let latency_us = session.network_in_force().latency_us[1];

@@ -164,7 +164,6 @@ impl Session {
 }
 
 /// Lets a replay of a session open at the last action that the reader has seen.
-#[doc(hidden)]
 pub fn open_at_last_action(session: &Session, replay: &mut Scenario) {
     // An action at this very moment is planned a microsecond later.
     let now = session.moment().time + Span(1);

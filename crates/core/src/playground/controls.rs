@@ -9,7 +9,6 @@ use faultline_kernel::playground::{Control, Controlled};
 
 /// A slider, a switch or a choice.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct ControlRow {
     /// The id of its knob, or `loss`, `duplicates`, `latency` or `load`.
     pub id: &'static str,
@@ -24,7 +23,6 @@ pub struct ControlRow {
 
 /// What a new value of a control does to the run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum ControlEffect {
     /// It applies from this moment on.
     FromNowOn,
@@ -126,7 +124,6 @@ impl Session {
     }
 
     /// The scenario without what the reader has done since it was opened, to start again from.
-    #[doc(hidden)]
     #[must_use]
     pub fn scenario_as_opened(&self) -> Scenario {
         self.opened_scenario().clone()

@@ -29,7 +29,6 @@ pub fn scenario() -> Result<Scenario, Error> {
 
 /// What has come of the last crash or restart in that run: the end of the id of a message, the node
 /// that it names, and how many nodes are running.
-#[doc(hidden)]
 #[must_use]
 pub fn news(session: &Session) -> (&'static str, NodeId, usize) {
     let (nodes, run) = (session.scene().nodes, &session.branch_run().play.run);

@@ -20,7 +20,6 @@ const ACTIONS_MAX: usize = 4;
 
 /// A run in a few sentences.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Gist {
     /// The title that its sender has given it, or nothing.
     pub title: String,

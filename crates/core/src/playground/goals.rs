@@ -4,7 +4,6 @@ use crate::catalogue::words;
 
 /// Something that the reader can try to bring about.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct GoalRow {
     /// Its id. Courses and receipts store it, so it never changes.
     pub id: &'static str,

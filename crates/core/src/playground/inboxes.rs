@@ -9,7 +9,6 @@ use faultline_sim::{Condition, FlightView};
 
 /// The messages and timers of one node.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Inbox {
     /// The node.
     pub node: NodeId,
@@ -21,7 +20,6 @@ pub struct Inbox {
 
 /// A message that the reader can deliver or drop.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct WaitingMessage {
     /// Which one it is.
     pub id: MessageId,
@@ -35,7 +33,6 @@ pub struct WaitingMessage {
 
 /// A timer that the reader can fire.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct WaitingTimer {
     /// Its name, such as "election timeout".
     pub label: String,

@@ -23,7 +23,6 @@ pub(super) const OUTCOME_WEIGHT: u8 = 5;
 
 /// An action or an outcome.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct JournalLine {
     /// One short sentence.
     pub text: String,
@@ -38,7 +37,6 @@ pub struct JournalLine {
     /// Why it happened, or what an action did at once. It may be empty.
     pub reason: String,
     /// Its explanation, if it has one.
-    #[doc(hidden)]
     pub sentence: Option<SentenceRow>,
     /// Of several lines that wait to be read, that with the highest weight is shown.
     pub(super) weight: u8,
@@ -48,7 +46,6 @@ pub struct JournalLine {
 
 /// The kind of a line.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum JournalIcon {
     /// A client made a request.
     Request,

@@ -16,7 +16,6 @@ mod controls;
 mod decisions;
 mod following;
 pub(crate) mod first_screen;
-#[doc(hidden)]
 pub mod gist;
 mod goals;
 pub(crate) mod guidance;
@@ -25,7 +24,6 @@ mod inboxes;
 mod journal;
 mod narration;
 mod node_knobs;
-#[doc(hidden)]
 pub mod other_actions;
 mod presses;
 mod reading;
@@ -38,7 +36,6 @@ mod setting_titles;
 mod side_changes;
 mod wording;
 
-#[doc(hidden)]
 pub use crate::catalogue::protocol_catalogue::load_playground;
 pub use crate::catalogue::protocol_catalogue::{PLAYGROUND as SCENE, SANDBOX, STARTS, start_scene};
 pub use carrying::{began_in_playground, carried};
@@ -51,12 +48,10 @@ pub use faultline_kernel::playground::{Claim, Tone};
 pub use following::Follower;
 pub use goals::{GoalRow, goals_of};
 pub use inboxes::{Inbox, WaitingMessage, WaitingTimer};
-#[doc(hidden)]
 pub use journal::Journal;
 pub use journal::{JournalIcon, JournalLine};
 pub(crate) use journal::{headline, outcomes_only_in};
 pub use narration::{ButtonRow, Narration, buttons_at};
-#[doc(hidden)]
 pub use node_knobs::{KnobOffer, knobs_at, replayed_at_node};
 pub use presses::{change_to_undo, fresh_start};
 pub use remedies::Remedy;
@@ -64,5 +59,4 @@ pub use sentence_row::SentenceRow;
 pub(crate) use wording::split_first_sentence;
 
 /// Why a user's program or a recording is not explained.
-#[doc(hidden)]
 pub const NO_PLAYGROUND: &str = "only the protocols of the library can explain their runs";

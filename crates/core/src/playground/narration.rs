@@ -25,7 +25,6 @@ const FAULTS_MAX: usize = 2;
 
 /// The part of a playground that changes while its run plays.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Narration {
     /// The latest faults and repairs, the oldest first.
     pub faults: Vec<EventRow>,
@@ -59,7 +58,6 @@ pub struct Narration {
 
 /// An intervention with a name of its own.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct ButtonRow {
     /// The id of its message.
     pub id: &'static str,
@@ -129,7 +127,6 @@ impl HeadlessRun {
     }
 
     /// The same as the protocol gives it, with all sentences and their arguments, for tests.
-    #[doc(hidden)]
     #[must_use]
     pub fn playground(&self) -> Option<Playground> {
         self.run_at().with_common_sentences()
@@ -144,7 +141,6 @@ impl HeadlessRun {
     }
 
     /// The simulator's own state, for tests.
-    #[doc(hidden)]
     #[must_use]
     pub fn run(&self) -> &faultline_sim::Run {
         &self.play.run

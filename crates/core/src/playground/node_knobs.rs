@@ -8,7 +8,6 @@ use faultline_kernel::illustration::Phrase;
 
 /// A change of a knob that a node offers.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct KnobOffer {
     /// Its label, such as "Make it lie".
     pub label: String,

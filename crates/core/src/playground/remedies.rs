@@ -12,7 +12,6 @@ use faultline_kernel::playground::Claim;
 
 /// A change of one setting that an explanation offers.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Remedy {
     /// The label of its button.
     pub label: String,

@@ -15,7 +15,6 @@ const MILESTONES_SEARCHED_MAX: usize = 64;
 
 /// A sentence about a moment or a decision.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct SentenceRow {
     /// The id of its message.
     pub id: &'static str,

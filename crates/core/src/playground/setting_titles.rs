@@ -8,7 +8,6 @@ use faultline_kernel::illustration::Phrase;
 impl Session {
     /// The short name of a setting, which a playground's control has too. Without such a text, it
     /// is the long name without its final parenthesis.
-    #[doc(hidden)]
     #[must_use]
     pub fn setting_title(&self, row: &SettingRow) -> String {
         let id = match row.setting {

@@ -14,7 +14,6 @@ mod as_diagram;
 #[cfg(test)]
 mod tests;
 
-#[doc(hidden)]
 pub use as_diagram::diagram_text;
 pub use faultline_foreign::Validity;
 pub use faultline_foreign::recording::{BYTES_MAX, Recording};
@@ -34,7 +33,6 @@ pub const PROTOCOL: &str = "recording";
 
 /// What a reader should know of a recording.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Summary {
     /// Where it comes from and what it has, as a sentence.
     pub text: String,
@@ -143,7 +141,6 @@ pub fn to_json(session: &Session) -> Option<String> {
 }
 
 /// The text of a diagram with its events, if the session plays a log with vector clocks.
-#[doc(hidden)]
 #[must_use]
 pub fn as_diagram(session: &Session) -> Option<Result<String, Error>> {
     let script = script_of(session.opened_scenario())?;

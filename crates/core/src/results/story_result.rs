@@ -9,7 +9,6 @@ use std::ops::Deref;
 
 /// What a reader has done in a story since it was opened.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct StoryResult {
     /// The key of the story in a course: its name if the library has it. See [`Self::in_item`].
     pub key: String,
@@ -21,13 +20,11 @@ pub struct StoryResult {
     pub tasks: Vec<TaskResult>,
     /// Whether its last step was reached.
     pub ended: bool,
-    #[doc(hidden)]
     pub identity: StoryIdentity,
 }
 
 /// A question, and the first answer to it.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct QuestionResult {
     /// The index of its step.
     pub step: usize,
@@ -41,7 +38,6 @@ pub struct QuestionResult {
 
 /// A task, and how it was solved.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct TaskResult {
     /// The index of its step.
     pub step: usize,

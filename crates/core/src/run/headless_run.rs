@@ -16,7 +16,6 @@ pub struct HeadlessRun {
 
 impl HeadlessRun {
     /// A delivery with the states around it; `None` for another event.
-    #[doc(hidden)]
     #[must_use]
     pub fn watched_delivery(&self, event: u32) -> Option<faultline_sim::WatchedDelivery> {
         faultline_sim::WatchedDelivery::of(&self.play.run, event)
@@ -94,7 +93,6 @@ impl HeadlessRun {
     }
 
     /// The same after so many events, from a single replay.
-    #[doc(hidden)]
     #[must_use]
     pub fn node_views_at(&self, events: u32) -> Vec<NodeView> {
         self.play.node_views_at(events, self.members())

@@ -48,7 +48,6 @@ use serde_json::Value;
 use std::collections::BTreeMap;
 
 // What commit 2356e37d calls them, for programs that were written against it.
-#[doc(hidden)]
 pub use self::{
     BRANCHES_MAX as BRANCHES_MOST, INPUTS_MAX as INPUTS_MOST, JSON_BYTES_MAX as JSON_MOST,
     TIME_MAX as TIME_MOST, story::Step as Caption,

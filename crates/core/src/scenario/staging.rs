@@ -33,7 +33,6 @@ pub(crate) const HIDDEN_PARTS: &str = "terms timers logs routine roles commits v
 ///
 /// What belongs to a step is kept under the step's time, so steps can be added and removed.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Staging {
     /// Only the steps that have anything.
     steps: Vec<(StepKey, StepStaging)>,
@@ -55,7 +54,6 @@ pub struct Staging {
     pub(crate) hide: Vec<String>,
     /// Whether a tour tells the story, whose steps show no past messages but those that they name.
     /// Files do not have it.
-    #[doc(hidden)]
     pub is_in_tour: bool,
     /// Whether its steps come from a journal. Files do not have it.
     pub(crate) is_retold: bool,
@@ -356,7 +354,6 @@ impl Scenario {
     }
 
     /// Removes a focus that only names the graph or the protocol's former usual view.
-    #[doc(hidden)]
     pub fn remove_usual_focus(&mut self) {
         let view = former_focuses::read_in_story(&self.protocol, &self.staging.focus);
         if view.is_empty() || view == former_focuses::read_in_story(&self.protocol, "") {
@@ -374,7 +371,6 @@ impl Scenario {
     }
 
     /// Whether it and all its steps are shown in the usual view of its protocol.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_only_usual_view(&self) -> bool {
         let is_usual = |focus| former_focuses::read_in_story(&self.protocol, focus).is_empty();
@@ -382,7 +378,6 @@ impl Scenario {
     }
 
     /// Whether it or one of its steps is shown as a sequence diagram.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_sequence_view(&self) -> bool {
         let is_sequence = |view: &str| view == faultline_picture::sequence::VIEW;
@@ -395,7 +390,6 @@ impl Scenario {
 
     /// When its story begins, if what happens before that is set-up, which pictures leave out.
     /// Unlike `open_us`, this stays the same in a link to a later moment.
-    #[doc(hidden)]
     #[must_use]
     pub fn story_begin(&self) -> Option<Time> {
         self.staging_of(0)?.begin_us

@@ -26,7 +26,6 @@ pub use random_run_hooks::promises_linearizability;
 pub use random_scenario::{RandomClients, random_scenario};
 
 // What commit 2356e37d calls them, for programs that were written against it.
-#[doc(hidden)]
 pub use self::{
     ALL_FAULTS as EVERYTHING, EARLY_TIMEOUTS as CONTESTED, FaultMix as Mix,
     LONG_PARTITIONS as PARTED, RAPID_FAULTS as RESTLESS, RandomClients as Clients,

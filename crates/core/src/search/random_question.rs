@@ -19,7 +19,6 @@ pub struct RandomQuestion {
 
 /// A run that violates a property.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct FoundRun {
     /// The run, which opens at the violation.
     pub scenario: Scenario,

@@ -3,7 +3,6 @@
 use super::Session;
 
 /// The last moment that was drawn: its number of events, and their checksum.
-#[doc(hidden)]
 #[derive(Default, Debug)]
 pub struct Continuity(Option<(u32, u64)>);
 

@@ -59,7 +59,6 @@ impl Session {
     }
 
     /// Makes the reader's inputs undoable in a run that continues `origin` from its moment.
-    #[doc(hidden)]
     pub fn inherit_undo(&mut self, origin: &Self) {
         let inputs = origin.inputs_until_now();
         for act in &origin.undo_stack {

@@ -238,7 +238,6 @@ impl Session {
     }
 
     /// The node's condition in the simulator. Unlike in the scene, it is down until it has started.
-    #[doc(hidden)]
     #[must_use]
     pub fn simulated_condition(&self, node: NodeId) -> faultline_sim::Condition {
         self.branch_run().play.run.view().condition(node)
@@ -273,14 +272,12 @@ impl Session {
     }
 
     /// Whether it shows a space-time diagram that a user has drawn.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_diagram(&self) -> bool {
         self.protocol() == "diagram"
     }
 
     /// Whether all of its run is given, so that nothing can intervene.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_scripted(&self) -> bool {
         self.is_recording() || self.is_diagram()
@@ -293,7 +290,6 @@ impl Session {
     }
 
     /// The scenario as it was opened; [`Session::scenario`] has what was done since.
-    #[doc(hidden)]
     pub fn opened_scenario(&self) -> &Scenario {
         &self.scenario
     }
@@ -303,7 +299,6 @@ impl Session {
     }
 
     /// The tables of the protocol.
-    #[doc(hidden)]
     pub fn about(&self) -> &'static ProtocolInfo {
         self.protocol.about
     }

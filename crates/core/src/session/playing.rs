@@ -90,7 +90,6 @@ impl Session {
     }
 
     /// Whether the run is passing quickly over a time in which nothing matters.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_skipping(&self) -> bool {
         self.playing && self.playback_clock.is_skipping()

@@ -6,7 +6,6 @@ use faultline_sim::EventKind;
 
 impl Session {
     /// Whether a node tells a client in this event that its request was not carried out.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_refusal(&self, event: u32) -> bool {
         self.branch_run().play.run.log().get(event).is_some_and(|record| {

@@ -7,7 +7,6 @@ use faultline_sim::EventKind;
 
 impl Session {
     /// The node that the reader has selected.
-    #[doc(hidden)]
     pub fn selected(&self) -> Option<NodeId> {
         self.selected
     }

@@ -22,7 +22,6 @@ impl Session {
     }
 
     /// The branch that is shown as a scenario of its own, without what follows this moment.
-    #[doc(hidden)]
     pub fn scenario_until_now(&self) -> Scenario {
         let (branches, branch, end, check) = Default::default();
         let (counting, inputs) = (Counting::Steps, self.inputs_until_now());

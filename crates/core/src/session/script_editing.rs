@@ -11,7 +11,6 @@ const UNITS_US: [u64; 3] = [1_000, 100, 10];
 impl Session {
     /// Takes the story of a scenario that has the same run, and keeps the moment and all that was
     /// played. Returns `false`, and changes nothing, if it is another run.
-    #[doc(hidden)]
     pub fn take_story(&mut self, scenario: &Scenario) -> bool {
         let own = &self.scenario;
         let with_own_story = Scenario {
@@ -42,7 +41,6 @@ impl Session {
 
     /// A time with few digits that is not before `earliest`, and before the next event. If there is
     /// none, it is `earliest`.
-    #[doc(hidden)]
     #[must_use]
     pub fn short_time(&self, earliest: Time) -> Time {
         let next = self.next_event_at();

@@ -7,7 +7,6 @@ use faultline_sim::{EventKind, MessageId};
 /// How many events are searched for a message.
 const SEARCHED_MAX: usize = 200_000;
 
-#[doc(hidden)]
 impl Session {
     /// The message that an event has sent, while it is in flight.
     #[must_use]

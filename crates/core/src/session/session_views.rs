@@ -42,14 +42,12 @@ impl Session {
     }
 
     /// The network at this moment. Unlike the scene, it need not be built.
-    #[doc(hidden)]
     #[must_use]
     pub fn simulated_network(&self) -> &faultline_sim::Network {
         self.branch_run().play.network()
     }
 
     /// [`Scene::hidden_messages`], without the rest of the scene.
-    #[doc(hidden)]
     #[must_use]
     pub fn hidden_messages(&self) -> u32 {
         scene_builder::hidden_messages(&self.branch_run().play)
@@ -275,7 +273,6 @@ impl Session {
     }
 
     /// The rules that are broken on purpose in this run.
-    #[doc(hidden)]
     pub fn broken_rules(&self) -> impl Iterator<Item = String> {
         let is_on = |id: &str| self.scenario.config.get(id).is_some_and(|value| *value > 0);
         let switches = self.protocol.knobs.iter().filter(|knob| self.protocol.alters_rule(knob));
@@ -299,14 +296,12 @@ impl Session {
     }
 
     /// The `last_event` of a node's inspector, without the code that makes the rest of it.
-    #[doc(hidden)]
     #[must_use]
     pub fn last_event_at(&self, node: NodeId) -> Option<u32> {
         inspector::last_event(&self.branch_run().play, self.cursor, node)
     }
 
     /// The event that sent a message, while the message is in flight.
-    #[doc(hidden)]
     #[must_use]
     pub fn sending_of(&self, name: &MessageId) -> Option<u32> {
         let mut flights = self.branch_run().play.run.view().flights();

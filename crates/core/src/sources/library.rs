@@ -50,7 +50,6 @@ pub fn library_with_summaries() -> Vec<LibraryRow> {
 }
 
 /// The same, each with what it teaches: its questions, their explanations, and its last step.
-#[doc(hidden)]
 #[must_use]
 pub fn library_with_takeaways() -> Vec<(LibraryRow, &'static str)> {
     let lines: Vec<&str> =
@@ -129,7 +128,6 @@ pub fn aliases(protocol: &str) -> Vec<&'static str> {
 
 /// The aliases that stand for this story, as `bully` does. Without a story, those that stand for
 /// the protocol as a whole.
-#[doc(hidden)]
 #[must_use]
 pub fn aliases_of(protocol: &str, story: Option<&str>) -> Vec<&'static str> {
     let own = protocol_names::aliases().filter(|it| it.id == protocol && it.story == story);

@@ -21,7 +21,6 @@ mod what_if;
 pub use clean::{clean, clean_query, is_course, is_in};
 pub use nearest::with_nearest_size;
 pub use short::shortest;
-#[doc(hidden)]
 pub use what_if::{as_what_if, of_what_if, tour_of_what_if};
 
 use crate::base::read_json::parse;
@@ -39,7 +38,6 @@ use serde_json::{Map, Value};
 use std::sync::OnceLock;
 
 // What commit 2356e37d calls them, for programs that were written against it.
-#[doc(hidden)]
 pub use self::{
     LENGTH_MAX as MOST, LENGTH_WARNING as WARN, READ_CHARS_MAX as READ_MOST,
     encode_json as encode_text, library_link as readable, library_link_at as readable_at,
@@ -57,7 +55,6 @@ const RECORD_PREFIX: &str = "s1=";
 /// The key with which a record names the tour that it comes from. It is no part of the scenario.
 const TOUR_KEY: &str = "tour";
 /// All that follows this is a script, as readable text.
-#[doc(hidden)]
 pub const SCRIPT_PREFIX: &str = "script=";
 /// The keys that name a run: a record may have the first three, a library link all but the first.
 pub const PARAMETERS: &[&str] = &["s1", "p", "scene", "n", "seed", "t", "e", "steps"];
@@ -97,7 +94,6 @@ pub fn encode_json(json: &str) -> String {
 }
 
 /// A text, compressed, after a prefix.
-#[doc(hidden)]
 pub fn pack(prefix: &str, json: &str) -> String {
     let packed = compress_to_vec(json.as_bytes(), COMPRESSION_LEVEL);
     let mut link = String::from(prefix);
@@ -243,7 +239,6 @@ fn decode_record(record: &str) -> Result<Scenario, Error> {
 }
 
 /// The text in a record, which other parameters may follow.
-#[doc(hidden)]
 pub fn unpack(record: &str) -> Result<String, Error> {
     let record = record.split_once('&').map_or(record, |(record, _)| record);
     let inflate = inflater().ok_or_else(no_reader)?;
@@ -257,14 +252,12 @@ static INFLATER: OnceLock<Inflate> = OnceLock::new();
 
 /// The first load of the page opens only the scenarios of the library, as they are. It has no code
 /// that unpacks a record or checks a scenario: every chunk calls this when it arrives.
-#[doc(hidden)]
 pub fn enable_reader() {
     INFLATER.get_or_init(|| inflate);
     Scenario::enable_checks();
 }
 
 /// Whether reading this text waits for [`enable_reader`].
-#[doc(hidden)]
 #[must_use]
 pub fn waits_for_reader(text: &str) -> bool {
     inflater().is_none() && !clean(text).is_ok_and(|fragment| changes_nothing(&fragment))
@@ -272,7 +265,6 @@ pub fn waits_for_reader(text: &str) -> bool {
 
 /// Whether reading this text waits for [`crate::script::enable_player`]. For a record that is known
 /// once the reader is there.
-#[doc(hidden)]
 #[must_use]
 pub fn waits_for_player(text: &str) -> bool {
     let is_script = |record: &str| {

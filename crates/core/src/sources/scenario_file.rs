@@ -163,7 +163,6 @@ impl ScenarioFile {
     }
 
     /// Whether a file is a scenario or has a link to one, or was meant as one and is damaged.
-    #[doc(hidden)]
     pub fn is_meant(bytes: &[u8]) -> bool {
         let Ok(file) = Self::from_bytes(bytes) else {
             return decode_text(bytes).is_ok_and(|text| has_key_of_protocol(&text));
@@ -180,19 +179,16 @@ impl ScenarioFile {
     }
 
     /// A scenario that is a part of another file, which knows its position.
-    #[doc(hidden)]
     pub fn of_value(value: Value) -> Self {
         Self { text: String::new(), parsed: Some((Syntax::Json, value)), may_be_log: false }
     }
 
     /// The keys and values, unless the file has a link.
-    #[doc(hidden)]
     pub fn value(&self) -> Option<&Value> {
         self.parsed.as_ref().map(|(_, value)| value)
     }
 
     /// Whether it has the items of a course, and no protocol; or a link to a course.
-    #[doc(hidden)]
     pub fn is_course(&self) -> bool {
         let Some(value) = self.value() else { return link::is_course(&self.text) };
         let keys = || value.as_object().into_iter().flatten().map(|(key, _)| plain_key(key));
@@ -200,7 +196,6 @@ impl ScenarioFile {
     }
 
     /// An error with the line and column of the part that it is about.
-    #[doc(hidden)]
     pub fn with_position(&self, error: Error) -> Error {
         let position = match self.parsed {
             Some((Syntax::Toml, _)) => error_position::in_toml(&self.text, error.path()),

@@ -15,7 +15,6 @@ pub(super) const ACTIVE: RoleShape = RoleShape::Filled;
 
 /// An input as a line of the journal.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct SwarmJournalLine<'a> {
     /// What was done.
     pub input: &'a Input,

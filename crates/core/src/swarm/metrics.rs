@@ -93,7 +93,6 @@ pub(crate) fn measure(
 }
 
 /// How far a swarm has been played, and whether nothing follows that.
-#[doc(hidden)]
 #[must_use]
 pub fn played_until(swarm: &SwarmSession) -> (Time, bool) {
     (swarm.run.time_of(swarm.run.played().saturating_sub(1)), swarm.run.is_over())
@@ -101,7 +100,6 @@ pub fn played_until(swarm: &SwarmSession) -> (Time, bool) {
 
 /// The metrics of what a swarm has played up to a time. Messages of single kinds are left out,
 /// because they are counted only for the whole run.
-#[doc(hidden)]
 #[must_use]
 pub fn values_until(swarm: &SwarmSession, until: Time) -> BTreeMap<String, Option<f64>> {
     let (run, protocol) = (&swarm.run, swarm.protocol());

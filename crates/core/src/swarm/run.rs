@@ -198,7 +198,6 @@ impl SwarmRun {
     }
 
     /// The slice in which an input of this time acts. One between two cycles acts in the later one.
-    #[doc(hidden)]
     pub fn slice_of_input(&self, at: Time) -> u32 {
         match self.time_model {
             TimeModel::Cycles => self.slice_at(Time(at.0.saturating_add(self.slice_length.0 - 1))),

@@ -11,7 +11,6 @@ use std::ops::Range;
 
 /// The nodes on one side of a partition, or all nodes if there is none.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct SwarmSide {
     /// How many nodes it has.
     pub count: u32,

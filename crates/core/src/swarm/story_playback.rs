@@ -22,7 +22,6 @@ pub(super) fn steps_at_slices(scenario: &Scenario, run: &SwarmRun) -> Vec<Step> 
 
 impl SwarmRun {
     /// Which answer is right, by the counts of the slices up to [`Question::decided_at`].
-    #[doc(hidden)]
     pub fn right_answer(&self, slices: &[SliceCounts], question: &Question) -> usize {
         question.right_answer(|expected: &Expectation| {
             let slice = slices.get(self.slice_of_input(expected.at_us) as usize).or(slices.last());

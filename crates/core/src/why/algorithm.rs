@@ -13,7 +13,6 @@ use std::ops::Range;
 
 /// The algorithm of a protocol.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Algorithm {
     /// Its lines. Each one that is not indented begins a rule.
     pub lines: Vec<AlgorithmLine>,
@@ -27,7 +26,6 @@ pub struct Algorithm {
 
 /// A line of pseudocode.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct AlgorithmLine {
     /// Its id, which stays the same when the text changes.
     pub id: &'static str,
@@ -43,7 +41,6 @@ pub struct AlgorithmLine {
 
 /// Another wording of a line.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Wording {
     /// Its id within the protocol.
     pub id: &'static str,
@@ -57,7 +54,6 @@ pub struct Wording {
 
 /// The knob that switches a rule off.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct RuleSwitch {
     /// The id of the knob.
     pub knob: &'static str,
@@ -69,7 +65,6 @@ pub struct RuleSwitch {
 
 /// The application of a line.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct AppliedLine {
     /// The index of the line.
     pub line: usize,

@@ -16,7 +16,6 @@ const IDLE_LANES_MAX: usize = 9;
 
 /// A sequence diagram of the events that led to something, and what it shows.
 #[derive(Clone, PartialEq, Debug, Default)]
-#[non_exhaustive]
 pub struct SequenceDiagram {
     /// The drawing. It has the width that was asked for, and the height that it needs.
     pub picture: Picture,

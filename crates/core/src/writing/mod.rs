@@ -28,7 +28,6 @@ use source::Source;
 
 /// A run as a script.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct WrittenDown {
     /// The script.
     pub text: String,
@@ -82,7 +81,6 @@ pub fn write_down(session: &Session) -> Result<WrittenDown, Error> {
 ///
 /// # Errors
 /// Why a swarm, a trace, a diagram or a program cannot be written down.
-#[doc(hidden)]
 pub fn check_kind(scenario: &Scenario) -> Result<(), Error> {
     let reason = match scenario.protocol.as_str() {
         _ if scenario.is_swarm() => "lab-unwritten-swarm",
@@ -94,7 +92,6 @@ pub fn check_kind(scenario: &Scenario) -> Result<(), Error> {
 }
 
 /// What follows `at TIME` in a script with this text, for an input at the moment that is shown.
-#[doc(hidden)]
 #[must_use]
 pub fn action_words(session: &Session, text: &str, input: &Input) -> Option<String> {
     script::speller(text).ok()?.action(session.branch_run().play.run.view(), input)

@@ -25,7 +25,6 @@ pub struct ClientState {
 /// A request that a client makes because of the last reply, before any other. It goes to the same
 /// node, and is final if the last one was.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub struct FollowUp {
     /// How long the client waits first. Only a final request waits.
     pub delay_us: u64,

@@ -6,7 +6,6 @@ use alloc::vec::Vec;
 
 /// A node with what it holds. It has the same number of rows at every moment, so nothing jumps.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Card {
     /// Its sign.
     pub sign: Option<Sign>,
@@ -44,7 +43,6 @@ impl Card {
 
 /// How a node takes part in its group. Each kind looks the same in every protocol.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub enum Participation {
     /// It is a full member, such as a follower or the leader.
     #[default]
@@ -59,7 +57,6 @@ pub enum Participation {
 
 /// A line of a card.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Row {
     /// What it is about.
     pub label: Phrase,
@@ -151,7 +148,6 @@ impl Row {
 
 /// What a row shows.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub enum Content {
     /// That there is nothing.
     #[default]

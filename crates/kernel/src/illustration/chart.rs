@@ -6,7 +6,6 @@ use alloc::vec::Vec;
 
 /// Numbers over time, from the first point to the present moment.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Chart {
     /// What it shows.
     pub title: Phrase,
@@ -46,7 +45,6 @@ impl Chart {
 
 /// A curve.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Series {
     /// What it is, if the title does not say it.
     pub name: Option<Phrase>,
@@ -70,7 +68,6 @@ impl Series {
 
 /// How long things took, with the median and the 99th percentile.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Histogram {
     /// What it shows.
     pub title: Phrase,
@@ -94,7 +91,6 @@ impl Histogram {
 
 /// A few numbers side by side.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Bars {
     /// What they show.
     pub title: Phrase,

@@ -9,7 +9,6 @@ use alloc::vec::Vec;
 /// A node is a disc with its status, its chip and its [`super::Content::Log`]. A timer or a meter
 /// is a ring around it, and any other row is a short label beside it.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Graph {
     /// With this, nodes are small boxes instead of discs, and have so many lines below their names:
     /// the status, and then the rows that are no details.
@@ -67,7 +66,6 @@ impl Graph {
 
 /// What the heading of a side says. Its messages have the arguments `$count` and `$whole`.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub enum SideCount {
     /// Only that it is cut off.
     #[default]

@@ -6,7 +6,6 @@ use alloc::vec::Vec;
 
 /// Rows by columns. Where there is no space for all columns, the last ones are shown.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Grid {
     /// What it shows.
     pub title: Phrase,
@@ -47,7 +46,6 @@ impl Grid {
 
 /// A column of a grid.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Column {
     /// Its heading.
     pub heading: Phrase,

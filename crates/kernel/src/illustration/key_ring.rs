@@ -6,7 +6,6 @@ use alloc::vec::Vec;
 
 /// Positions on a circle, clockwise from the top. Nodes without a seat stand beside it.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct KeyRing {
     /// How many positions there are.
     pub size: u64,
@@ -44,7 +43,6 @@ pub struct KeyRing {
 
 /// A part of a key ring that its legend explains.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum RingPart {
     /// An arc with the node at its end.
     Arc,
@@ -72,7 +70,6 @@ impl KeyRing {
 
 /// A stretch of the ring.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct RingArc {
     /// The position behind which it begins.
     pub after: u64,
@@ -92,7 +89,6 @@ impl RingArc {
 
 /// A key on the ring.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct RingKey {
     /// Its position.
     pub position: u64,

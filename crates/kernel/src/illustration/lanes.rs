@@ -9,7 +9,6 @@ use alloc::vec::Vec;
 /// The axis is to scale where all fits, and else widens the times that are too narrow. It is always
 /// linear with `is_to_scale`, with a `window`, or with neither messages nor clients.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Lanes {
     /// What it shows.
     pub title: Option<Phrase>,
@@ -63,7 +62,6 @@ impl Lanes {
 
 /// Which messages lanes show.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub enum LaneMessages {
     /// Those that are not routine.
     #[default]
@@ -83,7 +81,6 @@ pub enum LaneMessages {
 /// The words and the colour of the messages that one handler sent, or of the one that it received.
 /// A note of that handler may tell more than the messages do, such as that one is a retry.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct LaneArrow {
     /// The node of the handler.
     pub node: NodeId,
@@ -155,7 +152,6 @@ impl LaneArrow {
 
 /// A dot on a lane.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct LaneEvent {
     /// Its lane.
     pub node: NodeId,
@@ -188,7 +184,6 @@ impl LaneEvent {
 
 /// A state of a node that lasts.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Bar {
     /// Its lane.
     pub node: NodeId,
@@ -218,7 +213,6 @@ impl Bar {
 
 /// A stretch of time across all lanes.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Band {
     /// When it began.
     pub from: Time,

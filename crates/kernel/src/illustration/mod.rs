@@ -23,7 +23,6 @@ pub use grid::{Column, Grid};
 pub use key_ring::{KeyRing, RingArc, RingKey, RingPart};
 pub use lanes::{Band, Bar, LaneArrow, LaneEvent, LaneMessages, Lanes};
 pub use moment::{Arrival, Illustrated, InFlight, Past, PastNote, PastRequest, Surroundings};
-#[doc(hidden)]
 pub use moment::{Journey, Round};
 pub use noted::Noted;
 pub use phrase::{Argument, Cell, Phrase, Sign, Tint};
@@ -39,7 +38,6 @@ use alloc::vec::Vec;
 /// Nothing may jump during a run. So the structure, the kind and place of the figure, the names and
 /// the number of rows of each card follow from the configuration, the view and its subject alone.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Illustration {
     /// A card for each node, in the order of members. Without any, [`crate::NodeView`] is shown.
     pub cards: Vec<Card>,
@@ -67,7 +65,6 @@ pub struct Illustration {
     pub stamp_field: Option<&'static str>,
     /// What stands for `.short-detailed` where the fields of a message do not tell enough. A
     /// message is found by the id of its kind, the time of its sending, and its first field.
-    #[doc(hidden)]
     pub message_details: Vec<((&'static str, Time, Value), Phrase)>,
     /// What its messages are seen to carry.
     pub tokens: Option<TokenReader>,
@@ -97,7 +94,6 @@ pub struct Illustration {
 
 /// How much a picture has in it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Density {
     /// A few nodes with little on their cards.
     Sparse,
@@ -109,7 +105,6 @@ pub enum Density {
 
 /// How the nodes stand. On a tall stage, what leads from left to right leads downwards.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub enum Structure {
     /// Each [`crate::NodeSpec::group`] is a tier; a single group stands in a ring.
     #[default]
@@ -126,7 +121,6 @@ pub enum Structure {
 
 /// An area around some nodes, such as a data centre or a quorum.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Region {
     /// What it is called. It is empty if the cards within say it.
     pub name: Phrase,
@@ -154,7 +148,6 @@ impl Region {
 
 /// A line between two nodes that is no message: a relation, or what has happened.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Trace {
     /// Where it begins.
     pub from: NodeId,
@@ -198,7 +191,6 @@ impl Trace {
 
 /// The figure that explains a protocol.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Figure {
     /// Rows by columns of small states.
     Grid(Grid),
@@ -218,7 +210,6 @@ pub enum Figure {
 
 /// Where a figure stands.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub enum FigurePlace {
     /// At the right of the nodes, or below them on a tall stage.
     #[default]

@@ -7,7 +7,6 @@ use crate::{
 use alloc::vec::Vec;
 
 /// A moment of a run, as [`Protocol::illustrate`] sees it.
-#[non_exhaustive]
 pub struct Illustrated<'a, P: Protocol> {
     /// The configuration.
     pub config: &'a P::Config,
@@ -138,13 +137,11 @@ pub trait Past {
 
     /// How long the node had really waited, the last time up to `until` that a timer with one of
     /// these ids ran out. No knob tells this, because a timer can be stopped or fired early.
-    #[doc(hidden)]
     fn waited(&self, _node: NodeId, _timers: &[&str], _until: Time) -> Option<Span> {
         None
     }
 
     /// All rounds of the timer with this id.
-    #[doc(hidden)]
     fn rounds(&self, _timer: &str) -> Vec<Round> {
         Vec::new()
     }
@@ -163,7 +160,6 @@ pub trait Past {
 
 /// A time in which a timer runs out at most once at each node. The next round begins with the first
 /// timeout that was set or fired during this one.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Round {
     /// The time of its first timeout.
@@ -185,7 +181,6 @@ pub struct Journey {
 
 /// A message that has arrived.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Arrival {
     /// When it was handled.
     pub time: Time,
@@ -213,7 +208,6 @@ pub type PastNote = (Time, NodeId, Note);
 
 /// A request of a client.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct PastRequest {
     /// When it was made.
     pub asked: Time,
@@ -227,7 +221,6 @@ pub struct PastRequest {
     /// [`crate::ProtocolInfo::answers`], and the value that it returned.
     pub answer: Option<(Time, u8, Value)>,
     /// When its client gave up, or found the node down.
-    #[doc(hidden)]
     pub failed: Option<Time>,
 }
 

@@ -6,7 +6,6 @@ use alloc::vec::Vec;
 
 /// A few words: the message `picture-ID` of the protocol, with its arguments.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Phrase {
     /// Its id, or `None` for the arguments alone, with commas between them.
     pub id: Option<&'static str>,
@@ -16,7 +15,6 @@ pub struct Phrase {
 
 /// An argument of a phrase.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Argument {
     /// A value. A node is called by its name.
     Value(Value),
@@ -71,7 +69,6 @@ impl Phrase {
 
 /// What a colour stands for. None is the red of a violation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub enum Tint {
     /// Nothing.
     #[default]
@@ -122,7 +119,6 @@ impl Sign {
 
 /// A few characters in a small box.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Cell {
     /// Its text.
     pub text: Phrase,

@@ -6,7 +6,6 @@ use alloc::vec::Vec;
 
 /// What a message is seen to carry. A message without one is drawn as its short text.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Token {
     /// The values in it. One that has an [id](Cell::id) leaves the sender's cell with that id, and
     /// docks in the receiver's.
@@ -51,7 +50,6 @@ impl Eq for TokenReader {}
 
 /// Why a node has refused a message or changed its mind, as in “ballot 1 < 2”.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Comparison {
     /// When it did. The picture shows it for about as long as a message takes.
     pub time: Time,

@@ -6,7 +6,6 @@ use alloc::vec::Vec;
 
 /// One tree, or several side by side. Where there is no space for all levels, the last are shown.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Tree {
     /// What it shows.
     pub title: Phrase,
@@ -51,7 +50,6 @@ impl Tree {
 
 /// A thing in a tree.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Branch {
     /// Its heading and its look.
     pub cell: Cell,

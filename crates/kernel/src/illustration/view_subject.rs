@@ -6,7 +6,6 @@ use alloc::vec::Vec;
 /// What a view is about. The lab works it out from the story, the selection and the run, so no view
 /// has to name a node.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct ViewSubject {
     /// The nodes that matter, the most important first. In a story they are the same at every step.
     pub nodes: Vec<NodeId>,
@@ -25,7 +24,6 @@ pub struct ViewSubject {
 
 /// The latest fault, violation or milestone of a run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct DecisiveEvent {
     /// When it happened.
     pub time: Time,

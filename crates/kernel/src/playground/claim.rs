@@ -7,7 +7,6 @@ use alloc::vec::Vec;
 /// One assertion of a sentence. Most are about its moment; those that begin with `Will` are
 /// predictions, which hold if there is no further intervention.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Claim {
     /// The node is neither down nor paused.
     Running(NodeId),

@@ -10,7 +10,6 @@ use core::ops::RangeInclusive;
 
 /// What a control sets.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Controlled {
     /// The knob with this id. Its label is the message `control-ID`.
     Knob(&'static str),
@@ -26,7 +25,6 @@ pub enum Controlled {
 
 /// A slider, a switch or a choice.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Control {
     /// What it sets.
     pub sets: Controlled,
@@ -47,7 +45,6 @@ pub struct Control {
 
 /// A change of membership while the run goes on.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Resize {
     /// The node that is asked.
     pub node: NodeId,
@@ -128,7 +125,6 @@ impl Control {
 
 /// What a button does at its node.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub enum Action {
     /// A client makes this [`Protocol::Request`].
     Request(Rc<dyn Any>),
@@ -144,7 +140,6 @@ pub enum Action {
 
 /// An intervention with a name of its own.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Button {
     /// The message `button-ID`, which also has the argument `$node`.
     pub label: Phrase,

@@ -18,7 +18,6 @@ use alloc::vec::Vec;
 
 /// A protocol's playground at one moment.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Playground {
     /// What is going on and why, the most important first. The page shows only the first.
     pub sentences: Vec<Sentence>,

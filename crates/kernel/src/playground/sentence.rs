@@ -7,7 +7,6 @@ use alloc::vec::Vec;
 
 /// How good the news of a sentence is.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-#[non_exhaustive]
 pub enum Tone {
     /// The system does its job.
     Normal,
@@ -22,7 +21,6 @@ pub enum Tone {
 /// The attribute `.short` of the message has a few words for the picture, and `.concept` the id of
 /// the concept that explains it.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Sentence {
     /// Its id and arguments. A phrase inside it is a label of the picture, or a list.
     pub phrase: Phrase,

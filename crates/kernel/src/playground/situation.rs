@@ -6,7 +6,6 @@ use alloc::vec::Vec;
 use core::ops::Deref;
 
 /// A moment of a run. It has all that a picture sees, and the faults too.
-#[non_exhaustive]
 pub struct Situation<'a, P: Protocol> {
     moment: Illustrated<'a, P>,
     /// What is the same for every protocol.
@@ -15,7 +14,6 @@ pub struct Situation<'a, P: Protocol> {
 
 /// The faults at a moment, and what the reader has done.
 #[derive(Default)]
-#[non_exhaustive]
 pub struct Circumstances<'a> {
     /// The nodes that are down.
     pub down: Vec<NodeId>,
@@ -51,7 +49,6 @@ pub struct Circumstances<'a> {
 
 /// A fault, or its repair.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Fault {
     /// The node crashed.
     Crash(NodeId),
@@ -77,7 +74,6 @@ pub enum Fault {
 
 /// A property that was violated.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct PastViolation {
     /// When it was.
     pub time: Time,

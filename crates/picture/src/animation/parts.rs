@@ -73,7 +73,6 @@ pub(super) fn of(picture: &Picture) -> Vec<Part<'_>> {
 
 /// Where a piece is in a picture or a frame.
 #[derive(Clone, Copy, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Whereabouts {
     /// Its key.
     pub key: Key,

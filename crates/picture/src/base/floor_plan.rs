@@ -52,7 +52,6 @@ pub(crate) struct Seat {
 
 /// The space on a wall that is kept free for a button that heals it.
 #[derive(Clone, Copy, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct HealButton {
     /// Where it is.
     pub space: Rect,

@@ -11,7 +11,6 @@ use faultline_sim::{ClientId, MessageId};
 
 /// The picture of a moment.
 #[derive(Clone, PartialEq, Debug, Default)]
-#[non_exhaustive]
 pub struct Picture {
     /// Its width and height.
     pub size: Point,
@@ -36,7 +35,6 @@ pub struct Picture {
 
 /// The shapes of one thing.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Mark {
     /// What they stand for.
     pub subject: Subject,
@@ -45,7 +43,6 @@ pub struct Mark {
     /// Whether it recedes, because a step points at something else.
     pub is_dimmed: bool,
     /// The event that sent its message, if it shows one and its subject is only the link.
-    #[doc(hidden)]
     pub sent_by: Option<u32>,
     /// Where its parts are. Of two that overlap, the first counts.
     pub(crate) parts: Vec<(CardPart, Rect)>,
@@ -60,7 +57,6 @@ pub struct Mark {
 
 /// A part of a node's card that has a meaning of its own.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum CardPart {
     /// The sign before a value that is on disk.
     Disk,
@@ -79,14 +75,12 @@ impl Mark {
     }
 
     /// What tells it from other marks, and stays the same from frame to frame.
-    #[doc(hidden)]
     #[must_use]
     pub fn key(&self) -> Key {
         self.pieces.first().map_or_else(|| self.subject.key(), |piece| piece.key)
     }
 
     /// The opacity of the shape with this index, which is less than 1 if it fades or is past.
-    #[doc(hidden)]
     #[must_use]
     pub fn opacity(&self, shape: usize) -> f32 {
         self.opacities.get(shape).copied().unwrap_or(1.0)
@@ -119,7 +113,6 @@ impl Mark {
 
 /// What a mark stands for.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Subject {
     /// A node.
     Node(NodeId),
@@ -146,7 +139,6 @@ pub enum Subject {
     /// The data centre with this number: its area, its name, or its distance from an earlier one.
     Centre(usize),
     /// In a frame of an animation: what is gone and still fades, or a ripple.
-    #[doc(hidden)]
     Fading,
 }
 
@@ -197,7 +189,6 @@ pub enum Shape {
 
 /// How a shape is filled and stroked.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
-#[non_exhaustive]
 pub struct Paint {
     /// The colour of its area.
     pub fill: Option<Colour>,
@@ -295,7 +286,6 @@ impl Paint {
 
 /// A colour, by its meaning. The theme gives it a value.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Colour {
     /// Text.
     Ink,

@@ -8,7 +8,6 @@ use faultline_kernel::{NodeId, Value};
 
 /// The things that a sentence, a step of a story or the selection is about.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Explanation {
     /// The nodes, with the main one first.
     pub nodes: Vec<NodeId>,
@@ -35,7 +34,6 @@ pub struct Explanation {
     /// The few words that stand in the picture, by the first thing that is explained.
     pub callout: Option<String>,
     /// More such words, each after the index of the target by which it stands.
-    #[doc(hidden)]
     pub further_callouts: Vec<(usize, String)>,
     /// What a step points at.
     targets: Vec<(Part, Option<OwnedPlace>)>,

@@ -16,7 +16,6 @@ const ARGUMENTS_MAX: usize = 8;
 
 /// A text that a step can point at.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct PossibleTarget {
     /// The shortest target that finds it, and no other text of its part.
     pub target: String,

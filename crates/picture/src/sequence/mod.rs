@@ -202,7 +202,6 @@ pub fn colour(tint: Tint) -> Option<Colour> {
 }
 
 /// The colour of a term or a ballot, if the protocol's messages have such colours.
-#[doc(hidden)]
 #[must_use]
 pub fn round_colour(run: &ShownRun<'_>, number: u64) -> Option<Colour> {
     run.illustration.hue_field.and_then(|_| colour(Tint::Hue(number)))

@@ -31,7 +31,6 @@
 //! Read [`Message`] first, then `exchange.rs`, `updates.rs`, `death_certificates.rs`,
 //! `merkle_tree.rs`.
 
-mod former_names;
 mod protocol_info;
 mod config;
 mod death_certificates;
@@ -47,8 +46,6 @@ mod test_helpers;
 mod updates;
 
 pub use config::{Config, Sabotage};
-#[doc(hidden)]
-pub use former_names::*;
 pub use item::{Item, Key, Store, Timestamp};
 pub use message::Message;
 pub use node_state::{ClientAnswer, Disk, DiskWrite, Node, Request, Timer};

@@ -26,7 +26,6 @@
 //!
 //! Read [`Message`] first, then `join.rs`, `partial_views.rs`, `shuffle.rs`, `plumtree.rs`.
 
-mod former_names;
 mod protocol_info;
 mod broadcast_set;
 mod config;
@@ -43,8 +42,6 @@ mod test_helpers;
 
 pub use broadcast_set::BroadcastSet;
 pub use config::{Config, Sabotage};
-#[doc(hidden)]
-pub use former_names::*;
 pub use message::Message;
 pub use node_state::{
     AnnouncedBroadcast, BroadcastId, ClientAnswer, Disk, DiskWrite, Node, Peer, Request, Timer,

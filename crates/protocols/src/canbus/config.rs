@@ -12,7 +12,6 @@ pub(super) const BRAKE: NodeId = NodeId(1);
 
 /// The knobs.
 #[derive(Clone, Debug, KnobSet)]
-#[non_exhaustive]
 pub struct Config {
     /// How many control units there are.
     #[knob(count, 2..=5, default = 4, random = [3, 4], extreme = [2, 5])]

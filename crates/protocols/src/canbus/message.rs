@@ -13,7 +13,6 @@ use faultline_kernel::ProtocolMessage;
 ///  │◄───── Frame 2 ──│── Frame 2 ─────►│
 /// ```
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, ProtocolMessage)]
-#[non_exhaustive]
 pub enum Message {
     /// A unit has a frame ready. It competes in every arbitration until it wins.
     #[message(Diamond, 'O', Request)]

@@ -7,7 +7,6 @@ use serde::{Deserialize, Serialize};
 
 /// Memory. Nothing is on disk.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub enum Node {
     /// The bus.
     Bus(Bus),
@@ -71,7 +70,6 @@ impl Bus {
 
 /// The timers.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, TimerName)]
-#[non_exhaustive]
 pub enum Timer {
     /// The arbitration is decided.
     Arbitration,
@@ -85,7 +83,6 @@ pub enum Timer {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize, ProtocolRequest)]
 #[serde(rename_all = "kebab-case")]
 #[request(sample)]
-#[non_exhaustive]
 pub enum Request {
     /// Send one frame.
     Send,
@@ -105,7 +102,6 @@ fn sample(count: u32) -> Request {
 
 /// The answer to a client.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, ProtocolAnswer)]
-#[non_exhaustive]
 pub enum ClientAnswer {
     /// The unit does as it was told.
     #[answer(done)]

@@ -19,7 +19,6 @@
 //!
 //! Read [`Heartbeat`] first, then `heartbeats.rs`, `window.rs`, `phi.rs`.
 
-mod former_names;
 mod protocol_info;
 mod config;
 mod message;
@@ -31,8 +30,6 @@ mod properties;
 mod window;
 
 pub use config::Config;
-#[doc(hidden)]
-pub use former_names::*;
 pub use message::Heartbeat;
 pub use node_state::{ClientAnswer, Disk, Node, Peer, Request, Timer};
 pub use properties::CheckerState;

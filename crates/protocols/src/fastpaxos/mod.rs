@@ -22,7 +22,6 @@
 //! Read [`Message`] first, then `coordinator.rs`, `pick_value.rs`, `acceptor.rs`, `collision.rs`,
 //! `learn.rs` and `request.rs`.
 
-mod former_names;
 mod protocol_info;
 mod questions;
 mod acceptor;
@@ -44,8 +43,6 @@ mod test_helpers;
 pub use crate::shared::consensus::ballot::{Ballot, Decree, Vote};
 pub use config::{Config, Sabotage};
 pub use disk::{Disk, DiskWrite};
-#[doc(hidden)]
-pub use former_names::*;
 pub use message::Message;
 pub use node_state::{
     Acceptor, ClientAnswer, Coordinator, Learner, Node, Phase, Proposer, Request, Role, Timer,

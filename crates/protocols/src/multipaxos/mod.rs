@@ -34,7 +34,6 @@
 //! Read [`Message`] first, then `election.rs`, `prepare.rs`, `propose.rs`, `learn.rs`, `request.rs`
 //! and `lease.rs`; `log.rs` says what a server keeps.
 
-mod former_names;
 mod protocol_info;
 mod questions;
 mod config;
@@ -59,8 +58,6 @@ pub use crate::shared::consensus::ballot::Ballot;
 pub use crate::shared::kv::kv_store::{Command, CommandId, Key, KvStore, Operation, Outcome};
 pub use config::{Config, Sabotage};
 pub use disk::{Disk, DiskWrite};
-#[doc(hidden)]
-pub use former_names::*;
 pub use log::{ConsecutiveVotes, Log, Vote};
 pub use message::{Heartbeat, Message, Promise};
 pub use node_state::{

@@ -61,7 +61,6 @@ mod role_assignment;
 mod config;
 mod protocol_info;
 mod questions;
-mod former_names;
 
 mod extensions;
 mod variants;
@@ -74,8 +73,6 @@ pub use crate::shared::consensus::ballot::{Ballot, Decree, Vote};
 pub use crate::shared::consensus::quorum::{Acceptors, Quorum};
 pub use config::Config;
 pub use disk::{Disk, DiskWrite};
-#[doc(hidden)]
-pub use former_names::*;
 pub use message::Message;
 pub use node_state::{Acceptor, ClientAnswer, Learner, Node, Phase, Proposer, Request, Timer};
 pub use properties::CheckerState;

@@ -103,7 +103,6 @@ mod cluster_configuration;
 mod config;
 mod protocol_info;
 mod questions;
-mod former_names;
 
 mod clients;
 mod extensions;
@@ -126,8 +125,6 @@ pub use extensions::reads::{LeaderReads, Read, ReadMode, ServedRead};
 pub use extensions::snapshot::Snapshot;
 pub use extensions::snapshot_chunk::{Chunk, PartialSnapshot, SnapshotRecord};
 pub use follower_progress::FollowerProgress;
-#[doc(hidden)]
-pub use former_names::*;
 pub use log::{EntryId, Log};
 pub use message::{Conflict, Message};
 pub use node_state::{Candidate, Leader, Node, Role, Timer};

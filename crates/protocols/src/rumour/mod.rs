@@ -35,7 +35,6 @@
 //!
 //! Read [`Message`] first, then `rounds.rs`, `losing_interest.rs`, `learn_rumour.rs`.
 
-mod former_names;
 mod protocol_info;
 mod config;
 mod losing_interest;
@@ -52,8 +51,6 @@ mod presentation;
 mod test_helpers;
 
 pub use config::{Config, Sabotage};
-#[doc(hidden)]
-pub use former_names::*;
 pub use message::Message;
 pub use node_state::{
     ClientAnswer, Disk, DiskWrite, Node, Request, SameInstantEvent, State, Timer,

@@ -26,7 +26,6 @@
 //! Read [`Message`] first, then `opinion.rs`, `probe.rs`, `suspect.rs`, `dissemination.rs`,
 //! `join.rs`, `lifeguard.rs`.
 
-mod former_names;
 mod protocol_info;
 mod config;
 mod dissemination;
@@ -44,8 +43,6 @@ mod suspect;
 mod test_helpers;
 
 pub use config::{Config, Sabotage};
-#[doc(hidden)]
-pub use former_names::*;
 pub use message::{Body, Message};
 pub use node_state::{
     ClientAnswer, Disk, DiskWrite, MEMBER_LIST_PACKET_MAX, Node, PIGGYBACK_MAX, Probe,

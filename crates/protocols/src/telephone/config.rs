@@ -10,7 +10,6 @@ pub(super) const CELLS: [NodeId; 2] = [NodeId(0), NodeId(1)];
 
 /// The knobs.
 #[derive(Clone, Debug, KnobSet)]
-#[non_exhaustive]
 pub struct Config {
     /// How many phones there are.
     #[knob(count, 1..=24, default = 3, random = [3, 5], extreme = [1, 9])]

@@ -17,7 +17,6 @@ use faultline_kernel::ProtocolMessage;
 /// Every request for a circuit has a higher `attempt` than the one before, so that a late message
 /// about an earlier call does no harm.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, ProtocolMessage)]
-#[non_exhaustive]
 pub enum Message {
     /// Asks for a circuit for a new call.
     #[message(Diamond, 'S', Request)]

@@ -7,7 +7,6 @@ use serde::{Deserialize, Serialize};
 
 /// Memory. Nothing is on disk, so a crash ends the node's calls.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub enum Node {
     /// The base station of a cell.
     Cell(Cell),
@@ -88,7 +87,6 @@ impl Phone {
 
 /// The timers.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, TimerName)]
-#[non_exhaustive]
 pub enum Timer {
     /// A phone sends the next voice message.
     Voice,
@@ -100,7 +98,6 @@ pub enum Timer {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize, ProtocolRequest)]
 #[serde(rename_all = "kebab-case")]
 #[request(sample)]
-#[non_exhaustive]
 pub enum Request {
     /// Makes a call.
     Call,
@@ -120,7 +117,6 @@ fn sample(count: u32) -> Request {
 
 /// The answer to the user.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, ProtocolAnswer)]
-#[non_exhaustive]
 pub enum ClientAnswer {
     /// The call has a circuit.
     #[answer(done)]

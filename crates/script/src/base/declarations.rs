@@ -8,7 +8,6 @@ type Table<T> = &'static [(&'static str, T)];
 type Ids = &'static [&'static str];
 
 /// The parts of a protocol's file that the released [`crate::Vocabulary`] has no fields for.
-#[doc(hidden)]
 #[derive(Clone, Copy, Default)]
 pub struct Declarations {
     /// The fields of its nodes, each with the forms of its values.

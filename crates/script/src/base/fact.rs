@@ -4,7 +4,6 @@ use faultline_kernel::{NodeId, Value};
 
 /// Something that is true of a run.
 #[derive(Clone, PartialEq, Debug, Default)]
-#[non_exhaustive]
 pub struct Fact {
     /// The id of its sentence.
     pub id: &'static str,

@@ -121,7 +121,6 @@ pub trait Lab {
     fn span(&self, text: &str) -> Option<Span>;
 
     /// Whether nothing is missing at the end of a link. Its protocol need not be loaded.
-    #[doc(hidden)]
     fn is_whole_link(&self, _link: &str) -> bool {
         true
     }

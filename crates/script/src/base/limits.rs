@@ -55,7 +55,6 @@ pub(crate) const CALLOUT_CHARS_MAX: usize = 48;
 pub(crate) const CALLOUTS_MAX: usize = 3;
 /// How much work a script may take. An event counts as one, and so does each look at a node or a
 /// message.
-#[doc(hidden)]
 pub const WORK_MAX: u64 = 200_000;
 /// How much work it may take to check a reader's attempt at a task, which is done once for a move.
 pub(crate) const ATTEMPT_WORK_MAX: u64 = 2_000_000;

@@ -8,7 +8,6 @@
 type Forms = &'static [(&'static str, &'static str)];
 
 /// What a protocol adds to the general words.
-#[doc(hidden)]
 #[derive(Clone, Copy, Default)]
 pub struct Phrasebook {
     /// The roles of the first line, in the order of their nodes within a class.
@@ -46,7 +45,6 @@ pub struct Phrasebook {
 }
 
 /// The time that a condition is about.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Period {
     /// The moment at which it is checked.

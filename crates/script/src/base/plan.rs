@@ -9,7 +9,6 @@ pub const GESTURE: Span = Span(1);
 
 /// The moves of a script, and what there is to know about its open task.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Plan {
     /// For each `your move`, the time of its step and the inputs that the reader has to give.
     pub moves: Vec<(Time, Vec<Input<Value>>)>,
@@ -23,7 +22,6 @@ pub struct Plan {
 
 /// A knob that the reader sets to solve a task.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Slider {
     /// The id of the knob.
     pub knob: String,

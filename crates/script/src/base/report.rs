@@ -5,7 +5,6 @@ use std::fmt;
 
 /// A line that was played.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Line {
     /// Its number in the text, from 1.
     pub number: usize,
@@ -15,7 +14,6 @@ pub struct Line {
 
 /// What there is to say about a line.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Remark {
     /// The number of the line, from 1.
     pub line: usize,
@@ -27,7 +25,6 @@ pub struct Remark {
 
 /// How serious a remark is.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum RemarkKind {
     /// An expectation holds.
     Holds,

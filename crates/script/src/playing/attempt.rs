@@ -33,7 +33,6 @@ pub(super) struct Attempt<'a> {
 }
 
 /// Which task is watched, and when.
-#[doc(hidden)]
 #[derive(Clone, Copy)]
 pub struct Watch {
     /// How many tasks come after it.
@@ -45,7 +44,6 @@ pub struct Watch {
 }
 
 /// What a script says about a reader's attempt at one of its tasks.
-#[doc(hidden)]
 #[derive(Clone, Copy)]
 pub enum Verdict {
     /// The goal is reached at this time.
@@ -216,7 +214,6 @@ fn objection(stage: &mut Stage<'_>, goal: &Goal, begins: Time) -> Result<Option<
 
 /// Checks a run that has the reader's inputs, the `last` of them at this time, and has not been
 /// played yet. `None` if the script has no such task: then the task is that of a scenario file.
-#[doc(hidden)]
 pub fn watch_goal(
     lab: &dyn Lab,
     text: &str,

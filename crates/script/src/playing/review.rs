@@ -12,7 +12,6 @@ use serde_json::Value;
 
 /// What there is to say about a failed attempt.
 #[derive(Default)]
-#[non_exhaustive]
 pub struct Review {
     /// The index of the first of the task's mistakes that applies.
     pub mistake: Option<usize>,

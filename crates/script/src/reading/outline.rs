@@ -20,7 +20,6 @@ const INNER_KEYWORDS: &str = "times out|time out|only to|is lost|are lost|is lat
 
 /// A line that is neither empty nor a comment.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct OutlineLine {
     /// Its number in the text, from 1.
     pub number: usize,
@@ -34,7 +33,6 @@ pub struct OutlineLine {
 
 /// What a line is.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum LineKind {
     /// It names the protocol and the nodes.
     First,
@@ -48,7 +46,6 @@ pub enum LineKind {
 
 /// What comes next in a line that is being typed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Continuation {
     /// The name of a protocol.
     Protocol,

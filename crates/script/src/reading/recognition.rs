@@ -62,7 +62,6 @@ pub fn is_script(text: &str, is_protocol: &dyn Fn(&str) -> bool) -> bool {
 }
 
 /// Whether a text is meant as a script, judging also by the words of its protocol.
-#[doc(hidden)]
 #[must_use]
 pub fn is_script_in(text: &str, find: FindVocabulary<'_>) -> bool {
     let lines = Vec::from_iter(lines::all(text).take(LINES_READ));

@@ -19,7 +19,6 @@ use serde_json::{Value, json};
 
 /// The lines of a story.
 #[derive(Default)]
-#[non_exhaustive]
 pub struct WrittenStory {
     /// Those that are about all of it: its title, and the names and places of nodes.
     pub head: Vec<String>,

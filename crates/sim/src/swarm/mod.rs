@@ -52,8 +52,6 @@ mod cycle_schedule;
 mod cycle_cx;
 mod node_bits;
 
-#[doc(hidden)]
-pub use crate::former_names::in_swarm::*;
 pub use counts::{KINDS_MAX, ROLES_MAX, SLICES_MAX, SliceCounts};
 
 use crate::client_state::names_clients;

@@ -50,7 +50,6 @@ pub(super) fn ready_course(text: &str) -> Option<Course> {
 
 /// What a file is that a user has brought. The content decides, not the name.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum FileKind {
     /// A course, or a text with a link to one.
     Course,

@@ -16,7 +16,6 @@ pub const RECEIPT_EVENTS_MAX: u32 = 4_000_000;
 
 /// The grade of a receipt.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[non_exhaustive]
 pub struct Grade {
     /// The name that the student has typed.
     pub name: String,
@@ -70,7 +69,6 @@ pub struct ReceiptFile {
 
 /// The grade of an item.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
-#[non_exhaustive]
 pub struct ItemGrade {
     /// The [key](Item::key) of the item.
     pub key: String,

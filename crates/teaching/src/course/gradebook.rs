@@ -30,7 +30,6 @@ pub struct Gradebook {
 
 /// A file that could not be graded.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[non_exhaustive]
 pub struct RefusedFile {
     /// Its name.
     pub file: String,

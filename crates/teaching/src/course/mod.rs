@@ -61,7 +61,6 @@ pub use scorm::scorm_package;
 pub use standing::{ItemStanding, Standing};
 pub use story_result::{QuestionResult, StoryResult, TaskResult};
 pub use students::{ImportTable, Roster, STUDENT_ID_CHARS_MAX, StudentId, is_submitted_file};
-#[doc(hidden)]
 pub use tours::TourPart;
 
 use faultline_core::Error;

@@ -9,7 +9,6 @@ use serde::{Deserialize, Serialize};
 /// What a course tells its students about their answers.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
-#[non_exhaustive]
 pub enum Mode {
     /// Every answer is marked and explained at once.
     #[default]

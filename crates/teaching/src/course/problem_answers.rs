@@ -27,7 +27,6 @@ pub(super) struct ProblemAnswer {
 
 /// A student's answer to a problem beside the right one, both as people write them.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[non_exhaustive]
 pub struct ProblemGrade {
     /// The student's answer.
     pub given: String,

@@ -12,7 +12,6 @@ const OTHER_PROGRAMS_MAX: usize = 3;
 
 /// A program that a student has checked.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct CheckedProgram<'a> {
     /// Its text.
     pub text: &'a str,

@@ -7,7 +7,6 @@ use faultline_core::code::Exercise;
 
 /// How a course stands.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Standing {
     /// How many items are done.
     pub done: usize,
@@ -26,7 +25,6 @@ pub struct Standing {
 
 /// How an item stands.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct ItemStanding {
     /// Whether anything was done in it.
     pub is_begun: bool,

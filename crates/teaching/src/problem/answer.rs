@@ -16,7 +16,6 @@ pub struct Answer(String);
 
 /// One thing that a problem asks for.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Part {
     /// The label of its field. It may be empty if the problem has only one part.
     pub label: String,
@@ -42,7 +41,6 @@ pub(super) enum Requirement {
 
 /// What can be answered.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Shape {
     /// A whole number, which may be negative.
     Number,
@@ -60,7 +58,6 @@ pub enum Shape {
 
 /// Something that a student can name in an answer: a node, an event, a key, a statement.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Item {
     /// How it is stored. It has no comma or semicolon, and is never translated.
     /// A node with its own id, such as `n3`, can be clicked in the picture of a moment.

@@ -19,7 +19,6 @@ pub enum Given {
 
 /// A table. The first cell of each row is its heading, and a row may be shorter than the others.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Table {
     /// What it shows.
     pub caption: String,
@@ -31,7 +30,6 @@ pub struct Table {
 
 /// A cell of a table.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Cell {
     /// Its text.
     pub text: String,
@@ -50,7 +48,6 @@ pub struct Figure {
 
 /// A figure that has been laid out.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Layout {
     /// The picture. If it is wider than was asked for, the page scrolls it.
     pub picture: Picture,

@@ -31,7 +31,6 @@ use serde_json::Value;
 
 /// One variant of a kind of problem.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Problem {
     /// The situation, which comes before what is given. It may have
     /// [marks](faultline_core::markup).

@@ -27,7 +27,6 @@ pub fn kinds_for_concept(concept: &str) -> Vec<(&'static str, String)> {
 }
 
 /// The title of the kind with this id.
-#[doc(hidden)]
 #[must_use]
 pub fn kind_title(id: &str) -> String {
     let titles = table(include_str!(concat!(env!("OUT_DIR"), "/problem_titles.txt")));

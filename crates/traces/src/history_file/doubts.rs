@@ -8,7 +8,6 @@ use std::mem::discriminant;
 
 /// A reason why another reader of a history may come to another verdict.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Doubt {
     /// The option of `faultline linearize` that chooses the other reading, if there is one.
     pub option: Option<&'static str>,

@@ -29,8 +29,6 @@ pub(super) fn avoided_words(sources: &[RepoFile]) -> Vec<String> {
     let others = sources.iter().filter(|source| {
         source.ends_with_one_of(&TEXT_EXTENSIONS)
             && !source.path.ends_with("tidy/wording.rs")
-            // What an earlier release called things.
-            && !source.path.ends_with("/former_names.rs")
             // Quoted from the papers.
             && !source.path.starts_with("tests/papers/")
     });

@@ -89,7 +89,6 @@ impl Actions {
     ///
     /// # Errors
     /// As for [`Self::under`].
-    #[doc(hidden)]
     pub fn under_until(
         &self,
         changed: Scenario,

@@ -16,7 +16,6 @@ const INTERVALS_MAX: u8 = 5;
 
 /// What a comparison shows so far.
 #[derive(Clone, PartialEq, Debug, Default)]
-#[non_exhaustive]
 pub struct Chart {
     /// The metric and the setting.
     pub title: String,
@@ -32,7 +31,6 @@ pub struct Chart {
 
 /// The runs with one value.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct ChartRow {
     /// The value of the setting.
     pub value: u64,
@@ -55,7 +53,6 @@ pub struct ChartRow {
 
 /// A run.
 #[derive(Clone, Copy, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Dot {
     /// Its seed.
     pub seed: u64,

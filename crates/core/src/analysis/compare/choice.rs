@@ -9,7 +9,6 @@ const PAIR: &str = "only";
 
 /// What the reader has chosen. Whatever is empty gets its default.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Choice {
     /// The [`setting_id`] of the setting.
     pub setting: String,

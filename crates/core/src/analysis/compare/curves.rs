@@ -18,7 +18,6 @@ const FONT: Font = layout::font(13.0, false);
 
 /// A chart with a curve for each value.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Curves {
     /// Its width and its height.
     pub size: Point,

@@ -22,7 +22,6 @@ static TEXTS: LazyLock<MessageTable> =
 
 /// A metric as a reader is told of it.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct TellingMetric {
     /// Its id for [`super::measure`].
     pub id: &'static str,

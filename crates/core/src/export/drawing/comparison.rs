@@ -17,7 +17,6 @@ const BOLD: Font = layout::font(14.0, true);
 
 impl Still {
     /// A comparison as far as it has been played, with its verdict and its notes.
-    #[doc(hidden)]
     #[must_use]
     pub fn of_comparison(comparison: &Comparison) -> Self {
         let (chart, mut shapes) = (comparison.chart(), Vec::new());

@@ -22,16 +22,11 @@ use faultline_kernel::{NodeId, Time};
 use faultline_picture::internal as layout;
 use faultline_sim::EventKind;
 
-#[doc(hidden)]
 pub use paint::write_text;
 pub use paint::{DASHES, FAINT_OPACITY, Style, Theme, opacity_of, paint};
 pub use steps::{Medium, steps_as_json};
 pub use still::Still;
 pub use story::{StoryDrawing, StoryOptions, StoryViewKind};
-
-// What commit 2356e37d calls them, for programs that were written against it.
-#[doc(hidden)]
-pub use self::{NODES_MAX as NODES_MOST, PictureKind as View};
 
 /// The kind of a picture.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

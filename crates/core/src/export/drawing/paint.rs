@@ -13,7 +13,6 @@ pub const DASHES: [f32; 2] = [4.0, 5.0];
 
 /// How a picture looks in a file.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Style {
     /// Its colours.
     pub theme: Theme,
@@ -39,7 +38,6 @@ impl Style {
 
 /// The colours of a picture.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub enum Theme {
     /// Dark on white.
     #[default]
@@ -170,7 +168,6 @@ fn write_shape(svg: &mut String, shape: &Shape, theme: Theme) -> std::fmt::Resul
 
 /// Writes the element of a text on a line of its own. One that is not fitted has the width of its
 /// space in `data-width`, for a painter that can measure it.
-#[doc(hidden)]
 pub fn write_text(
     svg: &mut String,
     rect: Rect,

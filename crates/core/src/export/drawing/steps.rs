@@ -17,7 +17,6 @@ const SCREEN_SIZES: [Point; 3] =
 
 /// Where the steps are shown.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Medium {
     /// Each step has the light picture that a strip has.
     Paper,

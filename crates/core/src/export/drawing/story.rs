@@ -23,7 +23,6 @@ const CAPTION_CHARS_MAX: usize = 2_000;
 
 /// What a picture of a story shows.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub enum StoryViewKind {
     /// The stage at each step.
     #[default]
@@ -36,7 +35,6 @@ pub enum StoryViewKind {
 
 /// Which picture of a story is wanted. The default is a strip of the stage at all steps.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
-#[non_exhaustive]
 pub struct StoryOptions {
     /// What it shows.
     pub view: StoryViewKind,

@@ -85,7 +85,6 @@ impl Handout {
     }
 
     /// Sets a first page for the teacher: lists, each with its heading.
-    #[doc(hidden)]
     pub fn set_notes(&mut self, lists: &[(String, Vec<String>)]) {
         self.front = html::notes(&self.title, lists);
     }
@@ -245,7 +244,6 @@ impl UnfinishedStory {
 }
 
 /// An HTML file that looks like a handout.
-#[doc(hidden)]
 pub fn document(title: &str, more_styles: &str, body: &str) -> String {
     format!(
         "<!doctype html>\n<html lang=\"{}\">\n<head>\n<meta charset=\"utf-8\">\n\

@@ -31,7 +31,6 @@ pub trait DraftStorage {
 
 /// Why a draft is not in the storage.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum DraftProblem {
     /// The storage is denied or full.
     Refused,
@@ -43,7 +42,6 @@ pub enum DraftProblem {
 
 /// A draft in the list of all drafts.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct DraftRow {
     /// The id of its entry.
     pub id: String,

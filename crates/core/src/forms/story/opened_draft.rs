@@ -5,7 +5,6 @@ use crate::session::Session;
 use crate::{Error, Scenario};
 
 /// A draft as a story.
-#[non_exhaustive]
 pub struct OpenedDraft {
     /// The branch that the author saw last, with every text of the draft.
     pub scenario: Scenario,

@@ -19,7 +19,6 @@ const LABEL_CHARS_MAX: usize = 160;
 /// What a step points at: the key `point`.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Pointer {
     /// The things, such as `n1`, `n1#cache` or `n1>n2`.
     pub on: Vec<String>,
@@ -33,7 +32,6 @@ pub struct Pointer {
 
 impl Pointer {
     /// This one, and then the further ones.
-    #[doc(hidden)]
     pub fn parts(&self) -> impl Iterator<Item = &Self> {
         std::iter::once(self).chain(&self.also)
     }

@@ -32,7 +32,6 @@ const NO_FAULTS: FaultMix = FaultMix {
 
 /// What is extreme about a run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Extreme {
     /// Nothing: it is the run of [`random_scenario`] under this seed.
     Ordinary,
@@ -50,7 +49,6 @@ pub enum Extreme {
 
 /// An extreme run, and what is promised in it.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct ExtremeRun {
     /// The run, with its end.
     pub scenario: Scenario,
@@ -64,7 +62,6 @@ pub struct ExtremeRun {
 
 /// What came of an extreme run.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Finding {
     /// Every property held.
     Nothing,

@@ -46,7 +46,6 @@ pub fn acts_next_on(session: &Session, wanted: NodeId) -> bool {
 
 /// Which texts of a story suit the picture. Steps count from 0.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Place {
     /// The step that the picture shows, or is on its way to.
     pub step: usize,

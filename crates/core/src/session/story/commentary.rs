@@ -19,7 +19,6 @@ const RECENT_LATENCIES: u64 = 2;
 
 /// The text that takes the place of a step while the run is on its way to the next one.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Commentary {
     /// What has been decided since the last step, the latest last. There is at least one sentence.
     pub sentences: Vec<String>,

@@ -18,7 +18,6 @@ pub use crate::session::network_gestures::end_partition;
 
 /// What a gesture means for the move that the story waits for.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Reaction {
     /// The move is complete, so the story can go on.
     Complete,

@@ -27,7 +27,6 @@ pub(in crate::session) struct CheckedRun {
 
 /// The slider of a task.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Slider {
     /// The name of its knob.
     pub label: String,

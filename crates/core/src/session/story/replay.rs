@@ -20,7 +20,6 @@ impl Solution {
     ///
     /// # Errors
     /// Why it is no solution, in a sentence.
-    #[doc(hidden)]
     pub fn replay(
         &self,
         story: &Scenario,
@@ -38,7 +37,6 @@ impl Solution {
     }
 
     /// The run of this solution, up to the moment at which its replay ends or fails.
-    #[doc(hidden)]
     pub fn as_far_as_it_goes(
         &self,
         story: &Scenario,
@@ -74,7 +72,6 @@ fn untouched(story: &Scenario) -> Scenario {
 impl Session {
     /// Opens a scenario at its moment, and takes the events that it plays from `events_left`.
     /// `None` if they are not enough.
-    #[doc(hidden)]
     pub fn replayed(scenario: Scenario, events_left: &mut u32) -> Result<Option<Self>, Error> {
         let mut session = Self::open(scenario)?;
         session.event_capacity = *events_left;

@@ -13,7 +13,6 @@ use serde_json::Value;
 /// The interventions that solved a task. Its positions count steps, so that no later note of a
 /// protocol moves them.
 #[derive(Clone, PartialEq, Debug, Default)]
-#[non_exhaustive]
 pub struct Solution {
     /// The interventions of the reader, in their order. It has none if they were too many to keep.
     pub interventions: Vec<ScheduledInput<Value>>,

@@ -26,7 +26,6 @@ static NO_RULES: LazyLock<TaskRules> = LazyLock::new(TaskRules::default);
 
 /// The exercise that the reader works on.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct TaskView {
     /// The index of the step that sets it. It is a later one than the current step if the reader
     /// has gone back for it.
@@ -44,13 +43,10 @@ pub struct TaskView {
     /// Why it is not done, or what it has shown. Empty as long as the run is watched.
     pub explanation: String,
     /// What can be said without the author's help, if the explanation has relied on it.
-    #[doc(hidden)]
     pub general_explanation: Option<String>,
     /// Whether the goal is not reached yet, but a solution may go on from here.
-    #[doc(hidden)]
     pub is_halfway: bool,
     /// Whether moves are left after a miss, in a task that is solved in several stages.
-    #[doc(hidden)]
     pub may_go_on: bool,
     /// A hint, once an attempt has not been enough. It may be empty.
     pub hint: String,
@@ -61,7 +57,6 @@ pub struct TaskView {
     /// The moves so far, in sentences, if a solution is being shown.
     pub shown_moves: Option<String>,
     /// The slider with which it is solved, if it has one.
-    #[doc(hidden)]
     pub slider: Option<Slider>,
 }
 
@@ -81,7 +76,6 @@ impl TaskView {
 
 /// How an exercise stands.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum TaskState {
     /// The reader has not intervened.
     Open,

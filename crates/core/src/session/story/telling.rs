@@ -12,7 +12,6 @@ use faultline_kernel::Time;
 
 /// What a story waits for.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum ReaderState {
     /// The reader may go on.
     Resting,
@@ -28,7 +27,6 @@ pub enum ReaderState {
 
 /// A story at one moment. It has no text that is not true yet.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Telling {
     /// What the story waits for.
     pub state: ReaderState,

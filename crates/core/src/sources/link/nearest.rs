@@ -9,7 +9,6 @@ const DISTANCE_MAX: u64 = 16;
 
 /// If a link is refused only because of its `n`: its scenario with the nearest valid size, and a
 /// sentence that says so.
-#[doc(hidden)]
 #[must_use]
 pub fn with_nearest_size(fragment: &str) -> Option<(Scenario, String)> {
     let fragment = clean(fragment).ok()?;

@@ -16,18 +16,12 @@ mod replay;
 mod rewording;
 pub(crate) mod stored;
 
-#[doc(hidden)]
 pub use faultline_script::Glossary;
 pub use faultline_script::{BYTES_MAX, Line, Remark, RemarkKind};
-#[doc(hidden)]
 pub use faultline_script::{Continuation, LineEdit, LineKind, OutlineLine, first_line, title};
-#[doc(hidden)]
 pub use faultline_script::{Substance, substance};
-#[doc(hidden)]
 pub use replay::replayed;
-#[doc(hidden)]
 pub use rewording::reworded;
-#[doc(hidden)]
 pub use stored::{enable_player, enable_player_without_advice, has_player};
 
 use crate::catalogue::protocol_names;
@@ -42,7 +36,6 @@ const NAMED_ERRORS_MAX: usize = 4;
 
 /// A script that was played as far as it can be.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Played {
     /// The run and the story of the lines before the first error; `None` if it cannot even start.
     pub scenario: Option<Scenario>,
@@ -107,7 +100,6 @@ fn played(
 }
 
 /// What a script asks its reader to do.
-#[doc(hidden)]
 #[must_use]
 pub fn plan(text: &str) -> faultline_script::Plan {
     faultline_script::plan(&TheLab, text)
@@ -130,7 +122,6 @@ pub(crate) fn is_in_mail(text: &str) -> bool {
 ///
 /// # Errors
 /// If it is one.
-#[doc(hidden)]
 pub fn check_is_link(text: &str) -> Result<(), Error> {
     let is_readable = || link::clean(text).is_ok_and(|it| it.starts_with(link::SCRIPT_PREFIX));
     let has_words = text.trim().contains(char::is_whitespace);
@@ -149,7 +140,6 @@ fn words_of(name: &str) -> Option<(&'static Vocabulary, Phrasebook)> {
 }
 
 /// Whether a text in the place of a script, such as a fenced block, is meant as a diagram.
-#[doc(hidden)]
 #[must_use]
 pub fn is_diagram(text: &str) -> bool {
     let may_be_one = || protocol(text).is_none() && diagrams::resembles_diagram(text);
@@ -203,7 +193,6 @@ pub fn examples() -> &'static [(&'static str, &'static str)] {
 }
 
 /// The names of the protocols, as the examples spell them.
-#[doc(hidden)]
 #[must_use]
 pub fn protocol_suggestions() -> Vec<String> {
     let name = |text| faultline_script::protocol_name(text, &is_protocol);
@@ -211,14 +200,12 @@ pub fn protocol_suggestions() -> Vec<String> {
 }
 
 /// What each line of a script is, without playing it.
-#[doc(hidden)]
 #[must_use]
 pub fn outline(text: &str) -> Vec<OutlineLine> {
     faultline_script::outline(&TheLab, text)
 }
 
 /// What follows the `start` of a line. `above` has the lines before it, each with its line break.
-#[doc(hidden)]
 #[must_use]
 pub fn continuation(above: &str, start: &str) -> Continuation {
     faultline_script::continuation(&TheLab, above, start)
@@ -252,7 +239,6 @@ pub(crate) fn beginnings(
 
 /// The line that shows the picture of the line `number` in a view, whose id is empty for the usual
 /// one. `None` if the picture has that view already, or the first line is wrong.
-#[doc(hidden)]
 #[must_use]
 pub fn view_line(text: &str, number: usize, view: &str) -> Option<LineEdit> {
     faultline_script::view_line(&TheLab, text, number, view)
@@ -262,7 +248,6 @@ pub fn view_line(text: &str, number: usize, view: &str) -> Option<LineEdit> {
 ///
 /// # Errors
 /// Why the node cannot be called so.
-#[doc(hidden)]
 pub fn name_node(text: &str, node: NodeId, name: &str) -> Result<String, String> {
     faultline_script::name_node(&TheLab, text, node, name)
 }
@@ -272,7 +257,6 @@ pub fn name_node(text: &str, node: NodeId, name: &str) -> Result<String, String>
 ///
 /// # Errors
 /// If the first line is wrong, or there is no such node.
-#[doc(hidden)]
 pub fn place_node(text: &str, node: NodeId, place: Option<[u16; 2]>) -> Result<String, String> {
     faultline_script::place_node(&TheLab, text, node, place)
 }
@@ -287,14 +271,12 @@ pub(crate) fn write_story(
 }
 
 /// The time from which a script goes by the clock, if it ever does.
-#[doc(hidden)]
 #[must_use]
 pub fn timed_from(text: &str, played: &[Line]) -> Option<faultline_kernel::Time> {
     faultline_script::timed_from(&TheLab, text, played)
 }
 
 /// The lines that add `new` at a time. That is a caption, or actions with one in each line.
-#[doc(hidden)]
 #[must_use]
 pub fn lines_at(
     text: &str,
@@ -306,14 +288,12 @@ pub fn lines_at(
 }
 
 /// The forms of the lines that a script with this text can have, with placeholders in capitals.
-#[doc(hidden)]
 #[must_use]
 pub fn line_forms(text: &str) -> Vec<String> {
     faultline_script::line_forms(&TheLab, text)
 }
 
 /// The words of the protocol that a script names.
-#[doc(hidden)]
 #[must_use]
 pub fn glossary(text: &str) -> Option<Glossary> {
     faultline_script::glossary(&TheLab, text)

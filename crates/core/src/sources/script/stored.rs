@@ -129,7 +129,6 @@ fn with_setting(text: &str, knob: &str, value: u64) -> Result<Scenario, Error> {
 impl Scenario {
     /// Whether a step has a task that a receipt can prove solved. One with a slider is solved in
     /// another run, so it does not count in a course.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_graded_task(&self, step: usize) -> bool {
         let has_slider = |(player, text): (&Player, &str)| (player.plan)(text).slider.is_some();

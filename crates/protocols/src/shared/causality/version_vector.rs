@@ -11,7 +11,6 @@ pub struct VersionVector(Arc<Vec<(NodeId, u32)>>);
 
 impl VersionVector {
     /// How many there are of this node.
-    #[doc(hidden)]
     pub fn of(&self, node: NodeId) -> u32 {
         self.iter().find(|(known, _)| *known == node).map_or(0, |(_, count)| count)
     }
@@ -27,7 +26,6 @@ impl VersionVector {
     }
 
     /// Adds those of a node up to this number.
-    #[doc(hidden)]
     pub fn add(&mut self, node: NodeId, number: u32) {
         match self.0.binary_search_by_key(&node, |(known, _)| *known) {
             Ok(place) if self.0[place].1 >= number => {}
@@ -37,13 +35,11 @@ impl VersionVector {
     }
 
     /// Adds those of another vector.
-    #[doc(hidden)]
     pub fn merge(&mut self, other: &Self) {
         other.iter().for_each(|(node, count)| self.add(node, count));
     }
 
     /// Whether it has all that the other one has.
-    #[doc(hidden)]
     pub fn covers(&self, other: &Self) -> bool {
         other.iter().all(|(node, count)| self.of(node) >= count)
     }

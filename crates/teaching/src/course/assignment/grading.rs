@@ -16,7 +16,6 @@ use std::sync::Arc;
 
 /// How a student's program did.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[non_exhaustive]
 pub struct ProgramGrade {
     /// Every run of an assignment, or the run of a built-in exercise that has failed.
     pub runs: Vec<RunGrade>,
@@ -26,7 +25,6 @@ pub struct ProgramGrade {
 
 /// How a program did in one run.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[non_exhaustive]
 pub struct RunGrade {
     /// The number of the run, from 1.
     pub number: usize,

@@ -21,7 +21,6 @@ const AVAILABILITY: &str = "availability_percent";
 /// An assignment that may be unfinished or wrong. Serde stores it as it is, for an editor.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct AssignmentSpec {
     /// Its title.
     pub title: String,
@@ -50,7 +49,6 @@ pub struct AssignmentSpec {
 /// One run of an assignment.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct RunSpec {
     /// What happens in it. It may be empty.
     pub summary: String,

@@ -43,7 +43,6 @@ pub struct Item {
 
 /// What an item is.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum ItemKind {
     /// A story of the library.
     Story,

@@ -68,7 +68,6 @@ pub(super) enum Submitted {
 
 /// A student's wrong work, ready to be shown.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct StudentWork {
     /// The failing run at the moment that shows it, or the worked solution of the problem.
     pub run: Scenario,

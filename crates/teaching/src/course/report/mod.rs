@@ -14,7 +14,6 @@ use std::cmp::Reverse;
 
 /// How a class did in each part of a course that earns points.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[non_exhaustive]
 pub struct ClassReport {
     /// How many receipts were graded.
     pub receipts: usize,
@@ -24,7 +23,6 @@ pub struct ClassReport {
 
 /// How a class did in one question, problem, task or run.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[non_exhaustive]
 pub struct ReportRow {
     /// The number of its item in the course, from 1.
     pub item: usize,
@@ -48,7 +46,6 @@ pub struct ReportRow {
 
 /// One way to get something wrong, and who did.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[non_exhaustive]
 pub struct Mistake {
     /// The wrong answer, or the reason why a solution or a run fails.
     pub text: String,
@@ -60,7 +57,6 @@ pub struct Mistake {
 
 /// What one student has handed in for a row of the report.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[non_exhaustive]
 pub struct Attempt {
     /// The student, as the table of grades has it.
     pub name: String,

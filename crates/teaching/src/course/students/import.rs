@@ -11,7 +11,6 @@ use std::collections::BTreeMap;
 
 /// A table for a learning platform's gradebook.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct ImportTable {
     /// A row for each student of the roster who has a score. An empty cell could erase a grade.
     pub csv: String,

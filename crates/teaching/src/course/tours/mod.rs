@@ -84,7 +84,6 @@ impl Item {
     }
 
     /// The same for any edition of a tour.
-    #[doc(hidden)]
     pub fn of_tour(tour: Tour, chapter: Option<usize>) -> Result<Self, Error> {
         let (mut chapters, title) = (chapters_of(tour), tour.listing().title);
         let mut item = Self::new(ItemKind::Tour, tour_key(tour), title);
@@ -115,7 +114,6 @@ impl Item {
     }
 
     /// Its tour or chapter, if it is one.
-    #[doc(hidden)]
     #[must_use]
     pub fn tour_part(&self) -> Option<&TourPart> {
         self.tour.as_deref()
@@ -139,7 +137,6 @@ impl Item {
 impl Course {
     /// Whether its tours have more tasks than a [compact record](Self::compact_record) can be
     /// expected to keep solutions for.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_too_many_tours_for_scorm(&self) -> bool {
         let tours = self.items().iter().filter(|item| item.kind() == ItemKind::Tour);

@@ -59,7 +59,6 @@ impl Item {
 }
 
 /// Scripts are given by their indices in the tour. Each `note` returns whether it was new.
-#[doc(hidden)]
 impl Progress {
     /// Adds the answers and solutions of a script, as [`Self::note_in_item`] does for a story.
     /// Outside a course there is no item.

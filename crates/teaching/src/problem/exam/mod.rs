@@ -30,7 +30,6 @@ struct Version {
 
 /// One of the two documents of an exam.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Paper {
     /// The students' sheets. Each version begins on a new page.
     Sheets,
