@@ -74,7 +74,7 @@ pub(crate) fn write(root: &Path, out: &Path) {
         let former = format!("former_chapters: &{former_chapters:?}");
         let rest = format!("{former}, graded_chapters: {graded_chapters:?}, {lists}");
         let value = format!("Tour {{ id: {id:?}, playground: {playground:?}, {rest} }}");
-        format!("pub static {}: Tour = {value};\n", static_name(tour))
+        format!("/// The tour `{id}`.\npub static {}: Tour = {value};\n", static_name(tour))
     });
     fs::write(out.join("each_tour.rs"), statics.collect::<String>())
         .expect("cargo has created OUT_DIR");

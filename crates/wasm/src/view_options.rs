@@ -58,6 +58,7 @@ pub struct ViewOptions {
 /// An option with an invalid value.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct InvalidOption {
+    /// The name of the option.
     pub name: &'static str,
     /// Its value, shortened to `EXCERPT_MAX` characters.
     pub value: String,

@@ -48,7 +48,6 @@ pub(super) fn cell_name(place: Place) -> String {
     match place.column {
         Column::Entry(index) => format!("{node}.{index}"),
         Column::Field(field) => format!("{node}.{field}"),
-        _ => node.to_string(),
     }
 }
 

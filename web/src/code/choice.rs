@@ -60,6 +60,5 @@ pub(super) fn is_written_for(program: &str, workload: WorkloadKind) -> bool {
         WorkloadKind::Kafka => program.contains("commit_offsets"),
         WorkloadKind::TxnRwRegister => quotes("txn") && quotes("w"),
         WorkloadKind::TxnListAppend => quotes("txn") && !quotes("w"),
-        _ => false,
     }
 }

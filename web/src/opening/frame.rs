@@ -123,7 +123,7 @@ pub(super) async fn carry_out(message: JsValue) -> bool {
             send(&OutgoingMessage::new(MessageToHost::Reply, id));
         }
         Some(Err(refusal)) => send(&refusal),
-        Some(Ok(_)) | None => return super::host_results::answer(&message),
+        None => return super::host_results::answer(&message),
     }
     true
 }

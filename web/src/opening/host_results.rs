@@ -48,7 +48,6 @@ pub(super) fn answer(message: &JsValue) -> bool {
             let result = shown_run::result().map(as_told);
             result_message::write(&ResultMessage::results(result.as_ref()), id)
         }
-        Ok(_) => return false,
         Err(refusal) => handler::write(&refusal),
     });
     true

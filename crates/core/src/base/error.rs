@@ -40,6 +40,7 @@ impl Error {
         &self.0.message
     }
 
+    /// An error about a text or a value as a whole.
     pub fn new(message: impl Into<String>) -> Self {
         Self(Box::new(PathAndMessage { path: Vec::new(), message: message.into() }))
     }

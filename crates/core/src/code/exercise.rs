@@ -42,6 +42,7 @@ pub struct ExerciseText {
 }
 
 impl ExerciseText {
+    /// A text with these parts.
     pub fn new(task: String, messages: Vec<[String; 2]>, hint: String) -> Self {
         Self { task, messages, hint }
     }

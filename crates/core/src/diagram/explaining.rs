@@ -64,6 +64,7 @@ impl Diagram {
         written(&self.timestamp(event, clock), clock)
     }
 
+    /// A sentence that lists the events which have this relation to `event`.
     pub fn list_related(&self, event: &Event, relation: Relation) -> String {
         let id = match relation {
             Relation::Before => "diagram-before",
@@ -77,6 +78,7 @@ impl Diagram {
         say(id, &[("event", event.name.as_str().into()), ("count", count), ("events", events)])
     }
 
+    /// Explains how a clock computes the timestamp of an event.
     pub fn explain_timestamp(&self, event: &Event, clock: Clock) -> String {
         let (senders, start) = (self.senders(event), Event::default());
         let names: Vec<String> = senders.iter().map(|sender| sender.name.clone()).collect();
@@ -93,6 +95,7 @@ impl Diagram {
         say(&["diagram-why-", clock.id()].concat(), &arguments)
     }
 
+    /// Explains why one of two events happened before the other, or why they are concurrent.
     pub fn explain_order(&self, one: &Event, other: &Event) -> String {
         let id = match one.relation_to(other) {
             Relation::After => return self.explain_order(other, one),
@@ -110,6 +113,7 @@ impl Diagram {
         say(id, &arguments)
     }
 
+    /// Explains whether the diagram's cut is consistent.
     pub fn explain_cut(&self) -> String {
         self.explain_consistency(self.cut.as_deref().unwrap_or_default())
     }

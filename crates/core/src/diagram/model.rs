@@ -115,6 +115,7 @@ impl Event {
         }
     }
 
+    /// The node that plays its process.
     pub fn node(&self) -> NodeId {
         NodeId(self.process as u32)
     }

@@ -137,7 +137,6 @@ impl Session {
             Controlled::Duplicates => ("duplicates", network(NetworkSetting::Duplicates)),
             Controlled::Latency => ("latency", network(NetworkSetting::LatencyMax)),
             Controlled::Load => ("load", Setting::RequestsEvery),
-            _ => return None,
         };
         let mut row = self.with_real_value(rows.iter().find(|row| row.setting == setting)?.clone());
         let play = &self.branch_run().play;

@@ -280,7 +280,6 @@ impl RunAt<'_> {
             }
             Action::Crash => Input::Crash { node },
             Action::Restart => Input::Restart { node },
-            _ => return None,
         };
         let short = message(self.play, &["button", label.id?, "short"].join("-"), &label);
         let (id, label) = (label.id?, say(self.play, "button", &label));

@@ -77,7 +77,6 @@ fn argument(play: &ScenarioRun, given: &Argument) -> TextArgument {
             TextArgument::from(items.args.len()).shown_as(short_list(&shown.collect::<Vec<_>>()))
         }
         Argument::Phrase(label) => play.names().say(protocol, label).into(),
-        _ => "".into(),
     }
 }
 

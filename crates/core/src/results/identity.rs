@@ -25,6 +25,7 @@ fn checker_revision(scenario: &Scenario, step: usize) -> &'static str {
     }
 }
 
+/// The digest of a course whose items have these keys, as sixteen hexadecimal digits.
 pub fn of_course(keys: &[&str]) -> String {
     format!("{:016x}", of_text(&keys.join(" ")))
 }
@@ -39,6 +40,7 @@ pub fn known_title(scenario: &Scenario) -> &str {
     if known_as.trim().is_empty() { &scenario.title } else { known_as }
 }
 
+/// The JSON of a scenario, from which its digests are computed.
 pub fn written(scenario: &Scenario) -> Value {
     serde_json::to_value(scenario).expect("a scenario is JSON")
 }
@@ -60,6 +62,7 @@ pub struct StoryIdentity {
     /// `own/` and a digest of its run and of the title by which it is known, also if the library
     /// has it.
     pub own_key: String,
+    /// The digests of its questions and tasks.
     pub outline: Outline,
     /// For each question the numbers under which its answers are stored: their places in the order
     /// of their digests, which stay when the answers change places.

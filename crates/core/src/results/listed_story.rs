@@ -10,11 +10,13 @@ pub fn listed_stories() -> impl Iterator<Item = (&'static str, &'static str)> {
 
 /// What the build script has listed of a story of the library, after its title.
 pub struct ListedStory {
+    /// The digests of its questions and tasks.
     pub outline: Outline,
     /// The [digests](super::recognition::edition) of how releases have told it.
     pub editions: Vec<String>,
 }
 
+/// The story of the library with this key. Its protocol need not be loaded.
 pub fn listed_story(key: &str) -> Option<ListedStory> {
     let (_, listed) = listed_stories().find(|(known, _)| *known == key)?;
     let mut lists = listed.split('\t').skip(1).map(str::split_ascii_whitespace);

@@ -25,6 +25,7 @@ pub struct Outline {
 }
 
 impl Outline {
+    /// The outline of a scenario that is given as JSON.
     pub fn of(scenario: &Value) -> Self {
         let mut outline = Self::default();
         for step in list(scenario, "steps") {
@@ -113,10 +114,12 @@ pub fn short(digests: &[u64]) -> String {
     format!("{:08x}", of_all(digests) >> 32)
 }
 
+/// One digest of several, which depends on their order.
 pub fn of_all(digests: &[u64]) -> u64 {
     digests.iter().fold(1, |state, digest| mixed(state, *digest))
 }
 
+/// The digest of a text.
 pub fn of_text(text: &str) -> u64 {
     text.bytes().fold(2, |state, byte| mixed(state, byte.into()))
 }

@@ -20,6 +20,7 @@ pub struct StoryResult {
     pub tasks: Vec<TaskResult>,
     /// Whether its last step was reached.
     pub ended: bool,
+    /// What tells the story from others, and from other editions of itself.
     pub identity: StoryIdentity,
 }
 

@@ -47,12 +47,6 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::collections::BTreeMap;
 
-// What commit 2356e37d calls them, for programs that were written against it.
-pub use self::{
-    BRANCHES_MAX as BRANCHES_MOST, INPUTS_MAX as INPUTS_MOST, JSON_BYTES_MAX as JSON_MOST,
-    TIME_MAX as TIME_MOST, story::Step as Caption,
-};
-
 /// The version of the schema that this program reads and writes; there is no other so far.
 pub const FORMAT: u32 = 1;
 /// The version of the random draws if a scenario names none. See [`RngVersion`].

@@ -128,7 +128,6 @@ impl NodeNames {
             Argument::Value(value) => (*name, self.argument(protocol, *value)),
             Argument::Text(text) => (*name, self.in_text(protocol, text).into()),
             Argument::Phrase(inner) => (*name, self.say(protocol, inner).into()),
-            _ => (*name, "".into()),
         });
         arguments.collect()
     }

@@ -25,13 +25,6 @@ pub use linearizability_workload::with_clients;
 pub use random_run_hooks::promises_linearizability;
 pub use random_scenario::{RandomClients, random_scenario};
 
-// What commit 2356e37d calls them, for programs that were written against it.
-pub use self::{
-    ALL_FAULTS as EVERYTHING, EARLY_TIMEOUTS as CONTESTED, FaultMix as Mix,
-    LONG_PARTITIONS as PARTED, RAPID_FAULTS as RESTLESS, RandomClients as Clients,
-    chaos_with as chaos_of, random_scenario as wild,
-};
-
 /// The same scenario under this seed, with [`ALL_FAULTS`].
 ///
 /// # Errors

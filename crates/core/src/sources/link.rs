@@ -37,13 +37,6 @@ use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
 use serde_json::{Map, Value};
 use std::sync::OnceLock;
 
-// What commit 2356e37d calls them, for programs that were written against it.
-pub use self::{
-    LENGTH_MAX as MOST, LENGTH_WARNING as WARN, READ_CHARS_MAX as READ_MOST,
-    encode_json as encode_text, library_link as readable, library_link_at as readable_at,
-    unknown_param as strange,
-};
-
 /// Some programs cut links with more characters than this.
 pub const LENGTH_WARNING: usize = 2_000;
 /// With more characters than this a file is better than a link.

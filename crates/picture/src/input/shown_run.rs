@@ -203,12 +203,11 @@ impl ShownRun<'_> {
 
     fn note_phrase(&self, phrase: &Phrase, text: &str) {
         let argument = |(name, argument): &(&'static str, illustration::Argument)| match argument {
-            illustration::Argument::Value(value) => Some((*name, Argument::Value(*value))),
-            illustration::Argument::Text(text) => Some((*name, self.verbatim(text.clone()).into())),
-            illustration::Argument::Phrase(inner) => Some((*name, self.say(inner).into())),
-            _ => None,
+            illustration::Argument::Value(value) => (*name, Argument::Value(*value)),
+            illustration::Argument::Text(text) => (*name, self.verbatim(text.clone()).into()),
+            illustration::Argument::Phrase(inner) => (*name, self.say(inner).into()),
         };
-        let arguments: Vec<_> = phrase.args.iter().filter_map(argument).collect();
+        let arguments: Vec<_> = phrase.args.iter().map(argument).collect();
         match (phrase.id, &arguments[..]) {
             (Some(id), _) => {
                 self.note_message(&[self.protocol.id, "picture", id], &arguments, text)

@@ -26,9 +26,13 @@ static EDITED: OnceLock<BTreeMap<&str, Vec<&str>>> = OnceLock::new();
 
 /// A tour in a list. Its texts are English.
 pub struct Listing {
+    /// The id of the [`Tour`].
     pub id: &'static str,
+    /// Its title.
     pub title: &'static str,
+    /// The line below the title.
     pub subtitle: &'static str,
+    /// Its heading on the first screen.
     pub group: &'static str,
 }
 
@@ -45,25 +49,40 @@ impl Listing {
 
 /// The ids of what a tour introduces, and the stories that it retells.
 pub struct Subjects {
+    /// The protocols that list it in the library.
     pub systems: Texts,
+    /// The concepts whose main button opens it.
     pub concepts: Texts,
+    /// The stories that it retells, which the library folds away.
     pub repeats: Texts,
 }
 
 /// A tour. Scripts with the same title are a chapter, and the last script is the recap.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Tour {
+    /// The folder of its scripts, and its name in links.
     pub id: &'static str,
+    /// The protocol whose playground it offers.
     pub playground: &'static str,
+    /// Three stories that go further, which its recap offers.
     pub stories: Texts,
+    /// The titles of those stories.
     pub story_titles: Texts,
+    /// The kinds of problem that its recap offers.
     pub problems: Texts,
+    /// For the handout: what students learn to do.
     pub goals: Texts,
+    /// For the handout: what is different in real systems.
     pub simplified: Texts,
+    /// For the handout: citations, which are not translated.
     pub reading: Texts,
+    /// The chapter of each script, for progress that was stored by script.
     pub former_chapters: &'static [usize],
+    /// How many chapters count in a course that has the whole tour, if not all.
     pub graded_chapters: Option<usize>,
+    /// The questions that come before their rule, so that any answer earns the point.
     pub guesses: Texts,
+    /// The texts of its scripts.
     pub scripts: Texts,
 }
 
@@ -86,6 +105,7 @@ impl Tour {
         Self { scripts: edited.map_or(self.scripts, Vec::as_slice), ..self }
     }
 
+    /// The tour with exactly this id.
     #[must_use]
     pub fn with_id(id: &str) -> Option<Self> {
         Self::all().find(|tour| tour.id == id)
@@ -97,6 +117,7 @@ impl Tour {
         Self::with_id(Listing::named(name)?.id)
     }
 
+    /// Its entry in [`LISTINGS`].
     #[must_use]
     pub fn listing(self) -> &'static Listing {
         LISTINGS.iter().find(|tour| tour.id == self.id).expect("every tour is listed")

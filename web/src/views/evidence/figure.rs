@@ -24,7 +24,6 @@ pub(super) fn view(props: &Props) -> Html {
         Evidence::History { key, calls } => {
             (of_key("page-evidence-register", key), view_history(calls, props))
         }
-        _ => return Html::default(),
     };
     html! {
         <details class="evidence" open={*is_open}><summary>{ title }</summary>{ figure }</details>

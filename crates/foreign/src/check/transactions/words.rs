@@ -35,7 +35,6 @@ impl History<'_> {
         match self.op(step) {
             MicroOp::Read { values, .. } => values,
             MicroOp::Write { value, .. } => std::slice::from_ref(value),
-            _ => &[],
         }
     }
 
