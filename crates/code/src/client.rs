@@ -6,7 +6,7 @@ use crate::message::{Envelope, Timer, send};
 use crate::protocol_info::note;
 use crate::{Code, Config, Setup};
 use faultline_foreign::error_code::{KEY_DOES_NOT_EXIST, PRECONDITION_FAILED};
-use faultline_foreign::{ClientState, Message as Parsed, Operation, WorkloadKind};
+use faultline_foreign::{ClientState, Message as Parsed, Operation, Workload};
 use faultline_kernel::{
     self as kernel, CowVec, Cx, NodeId, Note, OpKind, Outcome, ShortText, Span, Time,
 };
@@ -119,7 +119,7 @@ impl Client {
     fn ask_finally(&mut self, node: NodeId, cx: &mut impl Cx<Code>) {
         let setup = cx.config();
         let session = self.sessions.entry(node).or_default();
-        if let Some(request) = session.final_request(&setup.config.plan(), setup.requests()) {
+        if let Some(request) = session.final_request(&setup.config.plan, setup.requests()) {
             self.ask(setup.config.request_count() + u64::from(node.0), node, request, cx);
         }
     }
@@ -166,7 +166,7 @@ impl Client {
         if has_registers(cx.config()) {
             cx.end_operation(response(&asked.operation(cx.config())));
         }
-        if cx.config().config.workload() == WorkloadKind::Kafka {
+        if cx.config().config.workload() == Workload::Kafka {
             self.go_on(&asked, cx);
         }
         self.ended.push(asked);
@@ -177,7 +177,7 @@ impl Client {
         let setup = cx.config();
         let operation = asked.operation(setup);
         let session = self.sessions.entry(asked.node).or_default();
-        match session.after(&setup.config.plan(), &operation) {
+        match session.after(&setup.config.plan, &operation) {
             Some(next) if next.delay_us > 0 => {
                 if self.delayed.is_empty() {
                     cx.set_timer(Timer::Next, Span(next.delay_us));
@@ -212,7 +212,7 @@ impl Asked {
 }
 
 fn has_registers(setup: &Setup) -> bool {
-    setup.config.workload() == WorkloadKind::LinKv
+    setup.config.workload() == Workload::LinKv
 }
 
 /// A request to a register, for the view of the clients.

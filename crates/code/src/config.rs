@@ -3,9 +3,7 @@
 use crate::Setup;
 use crate::limits::{EXERCISE_FUEL_MAX, NODES_MAX, REQUESTS_MAX};
 use crate::transcript::Transcript;
-use faultline_foreign::{
-    ConsistencyModel, Demands, Plan, Requests, ServiceKind, Topology, Workload, WorkloadKind,
-};
+use faultline_foreign::{ConsistencyModel, Demands, Plan, ServiceKind, Topology, Workload};
 use faultline_kernel::{KeyedRng, Knob, NodeId, NodeSpec, ProtocolConfig, RngPurpose, Span, Time};
 use serde_json::Value;
 use std::rc::Rc;
@@ -53,10 +51,8 @@ pub fn assignment_rules(has_services: bool) -> u64 {
 pub struct Config {
     /// How many servers there are.
     pub nodes: u32,
-    /// What the clients ask, if that is a [`Workload`]. [`Config::plan`] covers all workloads.
-    pub requests: Requests,
-    /// What they ask otherwise.
-    other_plan: Option<Plan>,
+    /// What the clients ask.
+    pub plan: Plan,
     /// Until when they ask.
     pub time_limit: Time,
     /// What a search may do.
@@ -88,7 +84,7 @@ pub struct Faults {
 
 const KNOBS: [Knob; 18] = [
     Knob::count("nodes", 1, 5, NODES_MAX),
-    Knob::count("workload", 0, 0, WorkloadKind::ALL.len() as u64 - 1),
+    Knob::count("workload", 0, 0, Workload::ALL.len() as u64 - 1),
     Knob::count("clients", 1, 3, 8),
     Knob::count("rate", 1, 10, 1_000),
     Knob::millis("time_limit_ms", 100, 5_000, 120_000),
@@ -110,7 +106,7 @@ const KNOBS: [Knob; 18] = [
 impl ProtocolConfig for Setup {
     const KNOBS: &'static [Knob] = &KNOBS;
     const CHOICES: &'static [(&'static str, &'static [&'static str])] = &[
-        ("workload", WorkloadKind::NAMES),
+        ("workload", Workload::NAMES),
         ("topology", &Topology::NAMES),
         ("faults", &["none", "partitions", "crashes", "all"]),
         ("exercise", &RULE_CHOICES),
@@ -150,22 +146,22 @@ impl Config {
             values.get(place).copied().unwrap_or(KNOBS[place].default)
         };
         let demand = |id| Some(knob(id)).filter(|value| *value > 0);
-        let workload = WorkloadKind::ALL[knob("workload") as usize];
-        let (topology, key_count) = (Topology::ALL[knob("topology") as usize], knob("key_count"));
+        let workload = Workload::ALL[knob("workload") as usize];
         let exercise = (knob("exercise") as usize).checked_sub(1);
         let allows_services = exercise.is_none() || knob("exercise") == assignment_rules(true);
-        let mut plan = Plan::of(workload);
-        plan.key_count = key_count;
-        plan.max_txn_length = knob("max_txn_length");
-        plan.max_writes_per_key = knob("max_writes_per_key");
-        plan.consistency_models = vec![ConsistencyModel::ALL[knob("consistency_model") as usize]];
-        plan.requests_per_assignment = REQUESTS_PER_ASSIGNMENT;
-        plan.final_polls_us = FINAL_POLL_TIMEOUTS * Span::millis(knob("timeout_ms")).0;
-        let requests = Requests::of(workload.as_workload().unwrap_or(Workload::Echo));
+        let plan = Plan {
+            topology: Topology::ALL[knob("topology") as usize],
+            key_count: knob("key_count"),
+            max_txn_length: knob("max_txn_length"),
+            max_writes_per_key: knob("max_writes_per_key"),
+            consistency_models: vec![ConsistencyModel::ALL[knob("consistency_model") as usize]],
+            requests_per_assignment: REQUESTS_PER_ASSIGNMENT,
+            final_polls_us: FINAL_POLL_TIMEOUTS * Span::millis(knob("timeout_ms")).0,
+            ..Plan::of(workload)
+        };
         let config = Self {
             nodes: knob("nodes") as u32,
-            requests: Requests { topology, key_count, ..requests },
-            other_plan: workload.as_workload().is_none().then_some(plan),
+            plan,
             time_limit: Time::ZERO + Span::millis(knob("time_limit_ms")),
             faults: Faults { partitions: knob("faults") & 1 > 0, crashes: knob("faults") & 2 > 0 },
             exercise,
@@ -182,7 +178,7 @@ impl Config {
                 ..Demands::default()
             },
             availability_percent: match workload {
-                WorkloadKind::Echo => 100,
+                Workload::Echo => 100,
                 _ => knob("availability_percent"),
             },
             services: if allows_services { services_in(program) } else { Vec::new() },
@@ -207,14 +203,8 @@ impl Config {
 
     /// Its workload.
     #[must_use]
-    pub fn workload(&self) -> WorkloadKind {
-        self.other_plan.as_ref().map_or(self.requests.workload.into(), |plan| plan.workload)
-    }
-
-    /// Its workload with the options.
-    #[must_use]
-    pub fn plan(&self) -> Plan {
-        self.other_plan.clone().unwrap_or_else(|| self.requests.into())
+    pub fn workload(&self) -> Workload {
+        self.plan.workload
     }
 
     /// How many members there are: servers, then clients, then services.
@@ -226,8 +216,8 @@ impl Config {
     /// When the verdict is given.
     #[must_use]
     pub fn end(&self) -> Time {
-        let polls = self.other_plan.as_ref().filter(|plan| plan.workload == WorkloadKind::Kafka);
-        let polls = Span(polls.map_or(0, |plan| plan.final_polls_us));
+        let has_polls = self.workload() == Workload::Kafka;
+        let polls = Span(if has_polls { self.plan.final_polls_us } else { 0 });
         self.final_reads_at().unwrap_or(self.time_limit) + polls + self.timeout
     }
 
@@ -270,7 +260,7 @@ impl Config {
 
     /// Whether a client stays with one server. Logs and transactions promise it an order.
     pub(crate) fn has_sessions(&self) -> bool {
-        self.workload() == WorkloadKind::Kafka || self.workload().has_transactions()
+        self.workload() == Workload::Kafka || self.workload().has_transactions()
     }
 
     /// When each server is read once more, if the workload does that. No request is open then.
@@ -303,7 +293,7 @@ impl Setup {
     /// The requests before the time limit, by their numbers.
     pub(crate) fn requests(&self) -> &[Value] {
         let count = self.config.request_count() as usize;
-        self.planned.get_or_init(|| self.config.plan().requests(self.seed).take(count).collect())
+        self.planned.get_or_init(|| self.config.plan.requests(self.seed).take(count).collect())
     }
 }
 

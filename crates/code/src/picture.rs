@@ -6,7 +6,7 @@ use crate::disk::Disk;
 use crate::server::Server;
 use crate::shown::{compact, content, entries, one_line, shortened};
 use crate::{Code, Config, Member, Node};
-use faultline_foreign::{Service, WorkloadKind};
+use faultline_foreign::{Service, Workload};
 use faultline_kernel::illustration::{
     Bars, Card, Cell, Column, Content, Figure, FigurePlace, Graph, Grid, Illustrated, Illustration,
     Phrase, Row, Sign, Structure, Tint,
@@ -64,10 +64,10 @@ pub(crate) fn illustrate(moment: &Illustrated<'_, Code>) -> Illustration {
         picture.cards.push(card);
     }
     picture.figure = match config.workload() {
-        WorkloadKind::Broadcast | WorkloadKind::GSet => {
+        Workload::Broadcast | Workload::GSet => {
             Some(Figure::Grid(messages(config, &holdings, &mut picture.cards)))
         }
-        WorkloadKind::GCounter => Some(Figure::Bars(counts(&holdings))),
+        Workload::GCounter => Some(Figure::Bars(counts(&holdings))),
         _ => None,
     };
     let has_discs = config.nodes > CARDS_MAX;
@@ -247,7 +247,7 @@ fn messages(config: &Config, holdings: &[Holding], cards: &mut [Card]) -> Grid {
         Column::new(Phrase::of(*message as u64), nodes().map(cell).collect())
     };
     let ids: Vec<NodeId> = (0..config.nodes).map(NodeId).collect();
-    let items = if config.workload() == WorkloadKind::GSet { "elements" } else { "messages" };
+    let items = if config.workload() == Workload::GSet { "elements" } else { "messages" };
     let mut grid = Grid::new(title(items, holdings), &ids);
     (grid.columns, grid.slots) = (known.iter().map(column).collect(), COLUMNS_MAX);
     grid.key = vec![look(Phrase::new("has"), true), look(Phrase::new("has-not"), false)];

@@ -13,7 +13,7 @@ use crate::message::Remark;
 use crate::protocol_info::property;
 use crate::{Code, Config, Member, Node};
 use faultline_foreign::{
-    Fault, Finding, Operation, Validity, Verdict, check_plan, excerpt, without_omissions,
+    Fault, Finding, Operation, Validity, Verdict, check_history, excerpt, without_omissions,
 };
 use faultline_kernel::{ClusterState, Detail, NodeId, PropertyChecker, Span, Time, Violations};
 use std::hash::{Hash, Hasher};
@@ -109,7 +109,7 @@ impl Referee {
         // A reply without its result must not count as a success.
         let checked = without_omissions(config.workload(), &history);
         let case = Case { cluster, history: &checked, is_ignored };
-        let found = check_plan(&config.plan(), &history, &config.demands, self.server_messages);
+        let found = check_history(&config.plan, &history, &config.demands, self.server_messages);
         let mut verdict = Verdict { figures: found.figures, ..Verdict::default() };
         let availability = case.availability();
         let is_available = availability.is_none();

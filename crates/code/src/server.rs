@@ -233,7 +233,7 @@ impl Server {
             return Err(Remark::new(&reason, reply.line()));
         }
         let config = &cx.config().config;
-        match config.plan().setup(&config.server_names()).filter(|_| self.stage == Stage::Init) {
+        match config.plan.setup(&config.server_names()).filter(|_| self.stage == Stage::Init) {
             Some(mut body) => {
                 self.stage = Stage::Topology;
                 body["msg_id"] = (self.stage as u64).into();

@@ -20,7 +20,6 @@ use crate::plan::Plan;
 use crate::time_scale::TimeScale;
 use crate::verdict::{Fault, Finding, Verdict};
 use crate::workload::Workload;
-use crate::workload_kind::WorkloadKind;
 use serde_json::Value;
 use std::borrow::Cow;
 use summary::{Summary, summaries};
@@ -52,21 +51,10 @@ impl Default for Demands {
     }
 }
 
-/// [`check_plan`] for a workload without options.
-#[must_use]
-pub fn check(
-    workload: Workload,
-    history: &[Operation],
-    demands: &Demands,
-    server_messages: u64,
-) -> Verdict {
-    check_plan(&Plan::of(workload), history, demands, server_messages)
-}
-
 /// Checks the history of a test that has ended. `server_messages` counts the messages of which
 /// neither end is a client.
 #[must_use]
-pub fn check_plan(
+pub fn check_history(
     plan: &Plan,
     history: &[Operation],
     demands: &Demands,
@@ -83,14 +71,14 @@ pub fn check_plan(
     let mut check = Check { history, summaries, time_scale, verdict: Verdict::default() };
     replies::check_forms(&mut check, plan.workload);
     let mut figures = match plan.workload {
-        WorkloadKind::Echo => replies::check_echoes(&mut check),
-        WorkloadKind::UniqueIds => replies::check_ids(&mut check),
-        WorkloadKind::Broadcast => broadcast::check(&mut check, &broadcast::MESSAGES, demands),
-        WorkloadKind::GSet => broadcast::check(&mut check, &broadcast::ELEMENTS, demands),
-        WorkloadKind::GCounter | WorkloadKind::PnCounter => counter::check(&mut check),
-        WorkloadKind::LinKv => registers::check(&mut check, demands.steps_max),
-        WorkloadKind::Kafka => kafka::check(&mut check),
-        WorkloadKind::TxnRwRegister | WorkloadKind::TxnListAppend => {
+        Workload::Echo => replies::check_echoes(&mut check),
+        Workload::UniqueIds => replies::check_ids(&mut check),
+        Workload::Broadcast => broadcast::check(&mut check, &broadcast::MESSAGES, demands),
+        Workload::GSet => broadcast::check(&mut check, &broadcast::ELEMENTS, demands),
+        Workload::GCounter | Workload::PnCounter => counter::check(&mut check),
+        Workload::LinKv => registers::check(&mut check, demands.steps_max),
+        Workload::Kafka => kafka::check(&mut check),
+        Workload::TxnRwRegister | Workload::TxnListAppend => {
             transactions::check(&mut check, plan, demands)
         }
     };

@@ -16,14 +16,15 @@ mod tests;
 pub use client_state::{ClientState, FollowUp};
 
 use crate::topology::Topology;
-use crate::workload::Requests;
-use crate::workload_kind::WorkloadKind;
+use crate::workload::Workload;
 use faultline_check::transactions::ConsistencyModel;
 use faultline_kernel::{KeyedRng, RngPurpose};
 use key_pool::KeyPool;
-use serde_json::{Value, json};
+use serde_json::{Map, Value, json};
 use std::collections::BTreeSet;
 
+/// Values of registers, and what is added to a counter that only grows, are below this.
+const VALUES: u64 = 5;
 /// How many keys a client of `kafka` is assigned at most when it catches up.
 const CATCH_UP_KEYS_MAX: usize = 32;
 
@@ -31,12 +32,13 @@ const CATCH_UP_KEYS_MAX: usize = 32;
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Plan {
     /// The workload.
-    pub workload: WorkloadKind,
+    pub workload: Workload,
     /// For `broadcast`: the neighbours that are suggested.
     pub topology: Topology,
     /// For `lin-kv`, `kafka` and transactions: how many keys are in use at a time.
     pub key_count: u64,
-    /// For `lin-kv`: after about so many operations a key is given up for a new one.
+    /// For `lin-kv`: after about so many operations a key is given up for a new one. Operations
+    /// without a reply stay open for good, and many of them on one key make the check slow.
     pub operations_per_key: u64,
     /// For `kafka` and transactions: after so many writes a key is given up for a new one.
     pub max_writes_per_key: u64,
@@ -53,9 +55,8 @@ pub struct Plan {
 impl Plan {
     /// A workload with Maelstrom's defaults.
     #[must_use]
-    pub fn of(workload: impl Into<WorkloadKind>) -> Self {
-        let workload = workload.into();
-        let has_key_pool = workload == WorkloadKind::Kafka || workload.has_transactions();
+    pub fn of(workload: Workload) -> Self {
+        let has_key_pool = workload == Workload::Kafka || workload.has_transactions();
         Self {
             workload,
             topology: Topology::Grid,
@@ -72,7 +73,14 @@ impl Plan {
     /// The request that each node gets after `init`. It is no operation of the history.
     #[must_use]
     pub fn setup(&self, nodes: &[String]) -> Option<Value> {
-        self.stateless_requests()?.setup(nodes)
+        let neighbours = |(place, name): (usize, &String)| {
+            let others = self.topology.neighbours(place, nodes.len());
+            (name.clone(), others.into_iter().map(|other| nodes[other].as_str()).collect())
+        };
+        (self.workload == Workload::Broadcast).then(|| {
+            let topology: Map<String, Value> = nodes.iter().enumerate().map(neighbours).collect();
+            json!({ "type": "topology", "topology": topology })
+        })
     }
 
     /// The requests of all clients together, without end. Their bodies have no `msg_id` yet, and a
@@ -86,22 +94,6 @@ impl Plan {
             keys: KeyPool::new(self.key_count, self.max_writes_per_key),
             recent_keys: BTreeSet::new(),
         }
-    }
-
-    /// The workloads in which a request follows from its number alone.
-    fn stateless_requests(&self) -> Option<Requests> {
-        Some(Requests {
-            workload: self.workload.as_workload()?,
-            topology: self.topology,
-            key_count: self.key_count,
-            operations_per_key: self.operations_per_key,
-        })
-    }
-}
-
-impl From<Requests> for Plan {
-    fn from(Requests { workload, topology, key_count, operations_per_key }: Requests) -> Self {
-        Self { topology, key_count, operations_per_key, ..Self::of(workload) }
     }
 }
 
@@ -121,17 +113,33 @@ impl PlannedRequests {
     pub fn next_request(&mut self) -> Value {
         let number = self.number;
         self.number += 1;
-        if let Some(requests) = self.plan.stateless_requests() {
-            return requests.nth(self.seed, number);
-        }
         let mut rng = KeyedRng::new(self.seed, RngPurpose::Request, &[number]);
+        let read = || json!({ "type": "read" });
         match self.plan.workload {
-            WorkloadKind::Kafka => self.log_request(&mut rng),
-            WorkloadKind::TxnRwRegister => self.transaction("w", &mut rng),
-            WorkloadKind::TxnListAppend => self.transaction("append", &mut rng),
-            _ if rng.below(2) == 0 => json!({ "type": "read" }),
-            WorkloadKind::PnCounter => json!({ "type": "add", "delta": rng.below(10) as i64 - 5 }),
-            _ => json!({ "type": "add", "element": number }),
+            Workload::Echo => json!({ "type": "echo", "echo": format!("hello {number}") }),
+            Workload::UniqueIds => json!({ "type": "generate" }),
+            Workload::Broadcast | Workload::GCounter if rng.below(6) >= 3 => read(),
+            Workload::Broadcast => json!({ "type": "broadcast", "message": number }),
+            Workload::GCounter => json!({ "type": "add", "delta": rng.below(VALUES) }),
+            Workload::LinKv => self.register_request(number, &mut rng),
+            Workload::GSet | Workload::PnCounter if rng.below(2) == 0 => read(),
+            Workload::GSet => json!({ "type": "add", "element": number }),
+            Workload::PnCounter => json!({ "type": "add", "delta": rng.below(10) as i64 - 5 }),
+            Workload::Kafka => self.log_request(&mut rng),
+            Workload::TxnRwRegister => self.transaction("w", &mut rng),
+            Workload::TxnListAppend => self.transaction("append", &mut rng),
+        }
+    }
+
+    fn register_request(&self, number: u64, rng: &mut KeyedRng) -> Value {
+        let (choice, value, other) = (rng.below(6), rng.below(VALUES), rng.below(VALUES));
+        let keys = self.plan.key_count.max(1);
+        let generation = number / self.plan.operations_per_key.max(1).saturating_mul(keys);
+        let key = generation * keys + rng.below(keys);
+        match choice {
+            0..2 => json!({ "type": "write", "key": key, "value": value }),
+            2 => json!({ "type": "cas", "key": key, "from": other, "to": value }),
+            _ => json!({ "type": "read", "key": key }),
         }
     }
 

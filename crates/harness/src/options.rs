@@ -4,7 +4,7 @@ mod node_names;
 mod values;
 
 use crate::nemesis::FaultKind;
-use faultline_foreign::{ConsistencyModel, Plan, Topology, WorkloadKind};
+use faultline_foreign::{ConsistencyModel, Plan, Topology, Workload};
 use std::ffi::OsString;
 use std::hash::{BuildHasher, RandomState};
 use std::path::PathBuf;
@@ -33,7 +33,7 @@ pub struct Options {
     pub arguments: Vec<OsString>,
     /// The folder in which each test gets one of its own.
     pub store: PathBuf,
-    pub(crate) workload: WorkloadKind,
+    pub(crate) workload: Workload,
     pub(crate) node_names: Vec<String>,
     node_source: NodeSource,
     test_count: u64,
@@ -86,7 +86,7 @@ impl Default for Options {
             program: PathBuf::new(),
             arguments: Vec::new(),
             store: "store".into(),
-            workload: WorkloadKind::LinKv,
+            workload: Workload::LinKv,
             node_names: numbered(5),
             node_source: NodeSource::Default,
             test_count: 1,
@@ -136,7 +136,7 @@ impl Options {
         value: &mut dyn FnMut() -> Result<String, String>,
     ) -> Result<bool, String> {
         match flag {
-            "workload" => self.workload = WorkloadKind::named(&value()?)?,
+            "workload" => self.workload = Workload::named(&value()?)?,
             "node-count" => {
                 self.node_names = numbered(whole(&value()?, 1..=NODE_COUNT_MAX)?);
                 self.node_source = NodeSource::Count;
@@ -245,14 +245,14 @@ impl Options {
     /// How long a client waits for a reply.
     pub(crate) fn timeout_us(&self) -> u64 {
         self.timeout_us.unwrap_or(match self.workload {
-            WorkloadKind::LinKv => (10 * self.latency_us).max(1_000_000),
+            Workload::LinKv => (10 * self.latency_us).max(1_000_000),
             _ => 5_000_000,
         })
     }
 
     pub(crate) fn plan(&self, client_count: usize) -> Plan {
         let mut plan = Plan::of(self.workload);
-        if self.workload == WorkloadKind::LinKv {
+        if self.workload == Workload::LinKv {
             // As in Maelstrom, a key has two clients for each node.
             plan.key_count = (client_count / (2 * self.node_names.len())).max(1) as u64;
         }

@@ -19,7 +19,7 @@ use crate::recorder::Recorder;
 use crate::report::Report;
 use crate::store::{Folder, Results, cannot_write};
 use crate::test_log::TestLog;
-use faultline_foreign::{Finding, Plan, WorkloadKind};
+use faultline_foreign::{Finding, Plan, Workload};
 use faultline_kernel::{KeyedRng, RngPurpose};
 use network::Network;
 use serde_json::Value;
@@ -112,7 +112,7 @@ pub fn run(options: &Options, console: Console<'_>) -> Result<Report, String> {
         report: &report,
         recording: &recording,
         clients: &test.clients,
-        has_registers: options.workload == WorkloadKind::LinKv,
+        has_registers: options.workload == Workload::LinKv,
         fault_periods: &test.fault_periods,
     })?;
     Ok(report)
@@ -270,7 +270,7 @@ impl<'a, 'b> Test<'a, 'b> {
         let place = self.clients.ask(client, request, now_us);
         self.clients.history[place].is_final = is_final;
         let (operation, from) = (&self.clients.history[place], Address::Client(client));
-        if self.options.workload == WorkloadKind::LinKv {
+        if self.options.workload == Workload::LinKv {
             self.recorder.operation(now_us, from, operation.register_line(false));
         }
         let (kind, body) = (operation.kind().to_owned(), operation.request.to_string());
@@ -280,7 +280,7 @@ impl<'a, 'b> Test<'a, 'b> {
     fn end_operation(&mut self, place: usize, reply: Option<Value>) {
         let now_us = self.clock.now_us();
         self.clients.end(place, reply, &self.plan, now_us);
-        if self.options.workload == WorkloadKind::LinKv {
+        if self.options.workload == Workload::LinKv {
             let line = self.clients.history[place].register_line(true);
             self.recorder.operation(now_us, Address::Client(self.clients.askers[place]), line);
         }

@@ -84,7 +84,7 @@ fn a_draft_fits_its_settings_in_any_language_and_wording() {
 #[test]
 fn a_title_that_faultline_gives_is_stored_in_english_and_shown_translated() {
     let titles = || {
-        let code = faultline_lab::code::scenario(faultline_lab::code::WorkloadKind::Echo, "");
+        let code = faultline_lab::code::scenario(faultline_lab::code::Workload::Echo, "");
         let all =
             [link::decode("p=raft&scene=none"), faultline_lab::diagram::scenario("A: a"), code];
         all.map(|scenario| scenario.expect("it is sound").title)

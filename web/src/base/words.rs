@@ -205,7 +205,7 @@ mod tests {
     #[test]
     fn every_workload_has_its_task_its_requests_and_what_holds() {
         let code = table(include_str!(concat!(env!("OUT_DIR"), "/code.txt")));
-        for workload in faultline_lab::code::WorkloadKind::NAMES {
+        for workload in faultline_lab::code::Workload::NAMES {
             for prefix in ["page-code-task-", "page-code-requests-", "page-code-holds-"] {
                 let id = [prefix, workload].concat();
                 assert!(code.iter().any(|(known, _)| *known == id), "there is no text {id}");

@@ -13,7 +13,7 @@ use crate::base::lab::{Command, NodeId, Scenario, Session, Time};
 use crate::base::words;
 use crate::browser::crash_guard::CrashGuard;
 use crate::opening::local_files;
-use faultline_lab::code::{self, Finding, WorkloadKind};
+use faultline_lab::code::{self, Finding, Workload};
 use faultline_lab::{Error, Moment};
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
@@ -34,7 +34,7 @@ pub(super) struct CodePanel {
     pub(super) edition: u32,
     /// The program of the run, and its workload.
     pub(super) running: Rc<str>,
-    pub(super) workload: Option<WorkloadKind>,
+    pub(super) workload: Option<Workload>,
     /// The exercise that the run belongs to, and its check.
     pub(super) exercise: Option<OpenExercise>,
     pub(super) checking: Checking,
@@ -99,7 +99,7 @@ pub(super) enum Msg {
     Visit(Visit),
     /// Puts the cursor on a line of the program that runs.
     GoToLine(u32),
-    ChooseWorkload(WorkloadKind),
+    ChooseWorkload(Workload),
     ChooseNodes(u64),
     Expand(bool),
     ShowFiles(bool),
@@ -128,9 +128,9 @@ impl Component for CodePanel {
             panel.drops = Some(files::listen_for_drops(ctx.link()));
             panel.open_own_code(ctx);
         }
-        let is_ours = |it: WorkloadKind| *choice::starter(it) == *panel.running;
+        let is_ours = |it: Workload| *choice::starter(it) == *panel.running;
         panel.is_foreign = kept::read(|store| store.open_id().is_none())
-            && !WorkloadKind::ALL.iter().copied().any(is_ours)
+            && !Workload::ALL.iter().copied().any(is_ours)
             && !is_unchanged;
         panel
     }
@@ -206,7 +206,7 @@ impl Component for CodePanel {
 
     fn rendered(&mut self, ctx: &Context<Self>, is_first: bool) {
         // What is right for a register can be seen only in the history of its clients.
-        if is_first && self.exercise.is_some() && self.workload() == WorkloadKind::LinKv {
+        if is_first && self.exercise.is_some() && self.workload() == Workload::LinKv {
             let width = gloo::utils::document_element().client_width();
             if width >= HISTORY_WIDTH_MIN {
                 ctx.props().send.emit(UserAction::ShowView(Some(LowerView::Clients)));
@@ -231,8 +231,8 @@ impl CodePanel {
         self.text != self.running
     }
 
-    pub(super) fn workload(&self) -> WorkloadKind {
-        self.workload.unwrap_or(WorkloadKind::Broadcast)
+    pub(super) fn workload(&self) -> Workload {
+        self.workload.unwrap_or(Workload::Broadcast)
     }
 
     /// What the program is kept under.
@@ -256,8 +256,7 @@ impl CodePanel {
             }
             let had_changes = self.has_changes();
             self.running = code::program(session).unwrap_or_default().into();
-            (self.workload, self.exercise) =
-                (code::workload_kind(session), OpenExercise::of(session));
+            (self.workload, self.exercise) = (code::workload(session), OpenExercise::of(session));
             (self.verdict, self.goal, self.led_to) = (Verdict::default(), None, None);
             if !matches!(self.search, Searching::Asked) {
                 self.search = Searching::Idle;
@@ -270,7 +269,7 @@ impl CodePanel {
     }
 
     /// Plays the text of the editor from the start, under the same faults.
-    fn run(&mut self, ctx: &Context<Self>, workload: Option<WorkloadKind>) {
+    fn run(&mut self, ctx: &Context<Self>, workload: Option<Workload>) {
         let scenario = ctx.props().lab.read(|session| match workload {
             Some(other) if self.exercise.is_none() && Some(other) != self.workload => {
                 choice::with_workload(session, other)

@@ -8,7 +8,7 @@ use crate::base::words;
 use crate::browser::clock::now_ms;
 use crate::views::evidence::EvidenceFigure;
 use faultline_lab::Error;
-use faultline_lab::code::{self, Checker, Fault, Finding, Report, Validity, WorkloadKind};
+use faultline_lab::code::{self, Checker, Fault, Finding, Report, Validity, Workload};
 use faultline_lab::settings::SettingRow;
 use yew::html::Scope;
 use yew::prelude::*;
@@ -80,7 +80,7 @@ impl Verdict {
     }
 
     /// The verdict in words.
-    pub(super) fn view(&self, link: &Scope<CodePanel>, workload: WorkloadKind) -> Html {
+    pub(super) fn view(&self, link: &Scope<CodePanel>, workload: Workload) -> Html {
         let has_faults = !self.faults.is_empty();
         let has_failed = self.first().is_some_and(|it| it.fault == Fault::Failed);
         let (class, word) = match self.validity {

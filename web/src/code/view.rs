@@ -11,7 +11,7 @@ use crate::base::words;
 use crate::browser::persistence::{UnlessPersistent, reminder};
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::shared_widgets::close_button;
-use faultline_lab::code::{self, Exercise, Search, WorkloadKind};
+use faultline_lab::code::{self, Exercise, Search, Workload};
 use faultline_lab::settings::{Setting, SettingRow};
 use web_sys::HtmlSelectElement;
 use yew::html::Scope;
@@ -87,9 +87,9 @@ impl CodePanel {
     fn view_choices(&self, ctx: &Context<Self>) -> Html {
         let link = ctx.link();
         let workload = link.batch_callback(|event: Event| {
-            WorkloadKind::ALL.get(chosen(&event)?).copied().map(Msg::ChooseWorkload)
+            Workload::ALL.get(chosen(&event)?).copied().map(Msg::ChooseWorkload)
         });
-        let option = |it: &WorkloadKind| {
+        let option = |it: &Workload| {
             html! { <option selected={Some(*it) == self.workload}>{ it.name() }</option> }
         };
         let mut rows = ctx.props().lab.read(Session::knob_settings).into_iter().flatten();
@@ -101,7 +101,7 @@ impl CodePanel {
                     <label>
                         { words::plain("page-code-workload") }
                         <select key={self.workload().name()} onchange={workload}>
-                            { for WorkloadKind::ALL.iter().map(option) }
+                            { for Workload::ALL.iter().map(option) }
                         </select>
                     </label>
                     <>{ for nodes.map(|row| view_nodes(link, &row)) }</>

@@ -15,7 +15,7 @@ pub use faultline_code::limits::PROGRAM_BYTES_MAX;
 pub use faultline_code::{
     ENGINE, has_host, note_engine_failure, set_host, set_host_of_thread, watch_engine,
 };
-pub use faultline_foreign::{Evidence, Fault, Validity, Workload, WorkloadKind, evidence, host};
+pub use faultline_foreign::{Evidence, Fault, Validity, Workload, evidence, host};
 pub use report::{Checker, Finding, Report, report, report_of_run};
 pub use search::Search;
 
@@ -67,10 +67,10 @@ pub fn remark(program: &str) -> Option<&'static str> {
 ///
 /// # Errors
 /// If the program is too long, or the protocol is not loaded.
-pub fn scenario(workload: impl Into<WorkloadKind>, program: &str) -> Result<Scenario, Error> {
+pub fn scenario(workload: Workload, program: &str) -> Result<Scenario, Error> {
     let mut scenario = Scenario::plain(PROTOCOL, 1)?;
     scenario.title = crate::words::in_english(|| library::protocol_title(PROTOCOL));
-    scenario.config.insert("workload".to_owned(), workload.into() as u64);
+    scenario.config.insert("workload".to_owned(), workload as u64);
     (scenario.program, scenario.engine) = (program.to_owned(), ENGINE);
     scenario.checked()
 }
@@ -79,8 +79,8 @@ pub fn scenario(workload: impl Into<WorkloadKind>, program: &str) -> Result<Scen
 ///
 /// # Errors
 /// If the protocol is not loaded.
-pub fn starter(workload: impl Into<WorkloadKind>) -> Result<Scenario, Error> {
-    library::scenario(PROTOCOL, workload.into().name())
+pub fn starter(workload: Workload) -> Result<Scenario, Error> {
+    library::scenario(PROTOCOL, workload.name())
 }
 
 /// The program of a session, if it has one.
@@ -91,14 +91,8 @@ pub fn program(session: &Session) -> Option<&str> {
 
 /// Its workload.
 #[must_use]
-pub fn workload_kind(session: &Session) -> Option<WorkloadKind> {
-    Some(entry::config(session.opened_scenario())?.workload())
-}
-
-/// The same, if it is one of the five of [`Workload`].
-#[must_use]
 pub fn workload(session: &Session) -> Option<Workload> {
-    workload_kind(session)?.as_workload()
+    Some(entry::config(session.opened_scenario())?.workload())
 }
 
 /// How many of its members run the program. They come first.
@@ -127,11 +121,8 @@ pub fn with_program(session: &Session, program: &str) -> Result<Scenario, Error>
 ///
 /// # Errors
 /// If the session has no program.
-pub fn with_workload(
-    session: &Session,
-    workload: impl Into<WorkloadKind>,
-) -> Result<Scenario, Error> {
-    with_knob(session, "workload", workload.into() as u64)
+pub fn with_workload(session: &Session, workload: Workload) -> Result<Scenario, Error> {
+    with_knob(session, "workload", workload as u64)
 }
 
 /// The same with another value for a knob, such as `nodes`. Faults of nodes that do not exist any

@@ -8,7 +8,7 @@ use crate::run::scenario_run::ScenarioRun;
 use crate::session::TICK_EVENTS;
 use crate::{Error, HeadlessRun, Scenario, Session};
 use faultline_code::{Code, Config, RIGHT_REPLIES};
-use faultline_foreign::{Evidence, Fault, Operation, Validity, WorkloadKind};
+use faultline_foreign::{Evidence, Fault, Operation, Validity, Workload};
 use faultline_kernel::{NodeId, Time};
 use faultline_sim::{EventKind, Progress, Record};
 use serde_json::{Map, Value};
@@ -180,18 +180,18 @@ fn of_play(play: &ScenarioRun) -> Option<Report> {
     })
 }
 
-fn passed(workload: WorkloadKind, history: &[Operation]) -> String {
+fn passed(workload: Workload, history: &[Operation]) -> String {
     let replies = history.iter().filter(|operation| operation.reply.is_some()).count();
     let checked = match workload {
-        WorkloadKind::Echo => "Every echo is what was sent.",
-        WorkloadKind::UniqueIds => "No id was given twice.",
-        WorkloadKind::Broadcast => "Every final read has every message that was acknowledged.",
-        WorkloadKind::GCounter | WorkloadKind::PnCounter => {
+        Workload::Echo => "Every echo is what was sent.",
+        Workload::UniqueIds => "No id was given twice.",
+        Workload::Broadcast => "Every final read has every message that was acknowledged.",
+        Workload::GCounter | Workload::PnCounter => {
             "Every final read is the sum of what was added."
         }
-        WorkloadKind::LinKv => "A single copy of each register could have given all replies.",
-        WorkloadKind::GSet => "Every final read has every element that was acknowledged.",
-        WorkloadKind::Kafka => "Every message has kept its offset, and no poll has skipped one.",
+        Workload::LinKv => "A single copy of each register could have given all replies.",
+        Workload::GSet => "Every final read has every element that was acknowledged.",
+        Workload::Kafka => "Every message has kept its offset, and no poll has skipped one.",
         _ => "The transactions show no anomaly that their consistency model forbids.",
     };
     format!("{checked} Of {} requests {replies} have had a reply.", history.len())

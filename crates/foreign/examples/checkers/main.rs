@@ -6,7 +6,7 @@ mod servers;
 
 use cpu_time::ThreadTime;
 use faultline_foreign::{
-    ClientState, ConsistencyModel, Demands, Operation, Plan, Validity, WorkloadKind, check_plan,
+    ClientState, ConsistencyModel, Demands, Operation, Plan, Validity, Workload, check_history,
 };
 use serde_json::{Value, json};
 use servers::{Behaviour, Server};
@@ -23,23 +23,23 @@ const CLIENTS: usize = 10;
 const INTERVAL_US: u64 = 1_000;
 
 /// A workload, how its server behaves, and the verdict that it must get.
-const CASES: &[(WorkloadKind, Behaviour, Validity)] = &[
-    (WorkloadKind::TxnListAppend, Behaviour::Correct, Validity::Valid),
-    (WorkloadKind::TxnListAppend, Behaviour::Stale, Validity::Invalid),
-    (WorkloadKind::TxnListAppend, Behaviour::Isolated, Validity::Invalid),
-    (WorkloadKind::TxnListAppend, Behaviour::Forgetful, Validity::Invalid),
-    (WorkloadKind::TxnRwRegister, Behaviour::Correct, Validity::Valid),
-    (WorkloadKind::TxnRwRegister, Behaviour::Stale, Validity::Invalid),
-    (WorkloadKind::TxnRwRegister, Behaviour::Isolated, Validity::Invalid),
-    (WorkloadKind::TxnRwRegister, Behaviour::Forgetful, Validity::Invalid),
-    (WorkloadKind::Kafka, Behaviour::Correct, Validity::Valid),
-    (WorkloadKind::Kafka, Behaviour::Isolated, Validity::Invalid),
-    (WorkloadKind::Kafka, Behaviour::Forgetful, Validity::Invalid),
-    (WorkloadKind::GSet, Behaviour::Correct, Validity::Valid),
-    (WorkloadKind::GSet, Behaviour::Isolated, Validity::Invalid),
-    (WorkloadKind::GSet, Behaviour::Forgetful, Validity::Invalid),
-    (WorkloadKind::PnCounter, Behaviour::Correct, Validity::Valid),
-    (WorkloadKind::PnCounter, Behaviour::Forgetful, Validity::Invalid),
+const CASES: &[(Workload, Behaviour, Validity)] = &[
+    (Workload::TxnListAppend, Behaviour::Correct, Validity::Valid),
+    (Workload::TxnListAppend, Behaviour::Stale, Validity::Invalid),
+    (Workload::TxnListAppend, Behaviour::Isolated, Validity::Invalid),
+    (Workload::TxnListAppend, Behaviour::Forgetful, Validity::Invalid),
+    (Workload::TxnRwRegister, Behaviour::Correct, Validity::Valid),
+    (Workload::TxnRwRegister, Behaviour::Stale, Validity::Invalid),
+    (Workload::TxnRwRegister, Behaviour::Isolated, Validity::Invalid),
+    (Workload::TxnRwRegister, Behaviour::Forgetful, Validity::Invalid),
+    (Workload::Kafka, Behaviour::Correct, Validity::Valid),
+    (Workload::Kafka, Behaviour::Isolated, Validity::Invalid),
+    (Workload::Kafka, Behaviour::Forgetful, Validity::Invalid),
+    (Workload::GSet, Behaviour::Correct, Validity::Valid),
+    (Workload::GSet, Behaviour::Isolated, Validity::Invalid),
+    (Workload::GSet, Behaviour::Forgetful, Validity::Invalid),
+    (Workload::PnCounter, Behaviour::Correct, Validity::Valid),
+    (Workload::PnCounter, Behaviour::Forgetful, Validity::Invalid),
 ];
 
 fn main() -> ExitCode {
@@ -75,7 +75,7 @@ fn main() -> ExitCode {
     ExitCode::FAILURE
 }
 
-fn plan(workload: WorkloadKind, behaviour: Behaviour) -> Plan {
+fn plan(workload: Workload, behaviour: Behaviour) -> Plan {
     let mut plan = Plan::of(workload);
     plan.consistency_models = vec![ConsistencyModel::StrictSerializable];
     if workload.has_transactions() && behaviour == Behaviour::Forgetful {
@@ -87,7 +87,7 @@ fn plan(workload: WorkloadKind, behaviour: Behaviour) -> Plan {
 
 fn peak_bytes(plan: &Plan, history: &[Operation], expected: Validity) -> u64 {
     let check = || {
-        let verdict = check_plan(plan, history, &Demands::default(), 0);
+        let verdict = check_history(plan, history, &Demands::default(), 0);
         assert_eq!(verdict.validity, expected, "{:?}", verdict.findings.first());
     };
     allocation_counter::measure(check).bytes_max
@@ -98,7 +98,7 @@ fn peak_bytes(plan: &Plan, history: &[Operation], expected: Validity) -> u64 {
 fn seconds(plan: &Plan, histories: &[Vec<Operation>]) -> f64 {
     let started = ThreadTime::now();
     for history in histories {
-        black_box(check_plan(plan, history, &Demands::default(), 0));
+        black_box(check_history(plan, history, &Demands::default(), 0));
     }
     started.elapsed().as_secs_f64() / histories.len() as f64
 }
@@ -119,11 +119,11 @@ fn history(plan: &Plan, behaviour: Behaviour, len: usize) -> Vec<Operation> {
         let request = requests.next_request();
         // A read of a set is as long as the history. With a fixed number of them, ten times the
         // operations are also ten times the bytes.
-        let is_set_read = plan.workload == WorkloadKind::GSet && request["type"] == "read";
+        let is_set_read = plan.workload == Workload::GSet && request["type"] == "read";
         if !is_set_read {
             test.run(turn % CLIENTS, request, false);
         }
-        if plan.workload == WorkloadKind::GSet && turn % (len / 5) == 0 {
+        if plan.workload == Workload::GSet && turn % (len / 5) == 0 {
             test.run(turn % CLIENTS, json!({ "type": "read" }), false);
         }
     }

@@ -1,6 +1,6 @@
 //! Two servers for each workload, which answer at once.
 
-use faultline_foreign::WorkloadKind;
+use faultline_foreign::Workload;
 use serde_json::{Map, Value, json};
 use std::collections::BTreeMap;
 
@@ -20,7 +20,7 @@ pub(crate) enum Behaviour {
 }
 
 pub(crate) struct Server {
-    workload: WorkloadKind,
+    workload: Workload,
     behaviour: Behaviour,
     /// For each copy and key, all that was written to it.
     writes: BTreeMap<(usize, String), Vec<Value>>,
@@ -29,7 +29,7 @@ pub(crate) struct Server {
 }
 
 impl Server {
-    pub(crate) fn new(workload: WorkloadKind, behaviour: Behaviour) -> Self {
+    pub(crate) fn new(workload: Workload, behaviour: Behaviour) -> Self {
         Self { workload, behaviour, writes: BTreeMap::new(), sum: 0, request_count: 0 }
     }
 
@@ -42,11 +42,11 @@ impl Server {
                 let steps = request["txn"].as_array()?.iter().map(|step| self.step(copy, step));
                 json!({ "txn": steps.collect::<Value>() })
             }
-            ("add", WorkloadKind::PnCounter) => {
+            ("add", Workload::PnCounter) => {
                 self.sum += request["delta"].as_i64()?;
                 json!({})
             }
-            ("read", WorkloadKind::PnCounter) => {
+            ("read", Workload::PnCounter) => {
                 let sum = if self.behaviour == Behaviour::Forgetful { 0 } else { self.sum };
                 json!({ "value": sum })
             }
@@ -77,7 +77,7 @@ impl Server {
         let all = self.read(copy, &key);
         let seen = &all[..all.len().saturating_sub(usize::from(is_stale))];
         match self.workload {
-            WorkloadKind::TxnListAppend => json!(["r", step[1], seen]),
+            Workload::TxnListAppend => json!(["r", step[1], seen]),
             _ => json!(["r", step[1], seen.last()]),
         }
     }

@@ -5,23 +5,23 @@ use super::summary::Summary;
 use crate::message::excerpt;
 use crate::operation::Operation;
 use crate::verdict::Fault;
-use crate::workload_kind::WorkloadKind;
+use crate::workload::Workload;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
 /// The field that a reply must have, what it must be, and the test for that.
 type Form = (&'static str, &'static str, fn(&Value) -> bool);
 
-fn form(workload: WorkloadKind, kind: &str) -> Option<Form> {
+fn form(workload: Workload, kind: &str) -> Option<Form> {
     match (workload, kind) {
-        (WorkloadKind::Echo, _) => Some(("echo", "field", |_| true)),
-        (WorkloadKind::UniqueIds, _) => Some(("id", "field", |_| true)),
-        (WorkloadKind::Broadcast, "read") => Some(("messages", "list", is_list)),
-        (WorkloadKind::GSet, "read") => Some(("value", "list", is_list)),
-        (WorkloadKind::GCounter | WorkloadKind::PnCounter, "read") => {
+        (Workload::Echo, _) => Some(("echo", "field", |_| true)),
+        (Workload::UniqueIds, _) => Some(("id", "field", |_| true)),
+        (Workload::Broadcast, "read") => Some(("messages", "list", is_list)),
+        (Workload::GSet, "read") => Some(("value", "list", is_list)),
+        (Workload::GCounter | Workload::PnCounter, "read") => {
             Some(("value", "number", Value::is_number))
         }
-        (WorkloadKind::LinKv, "read") => Some(("value", "field", |_| true)),
+        (Workload::LinKv, "read") => Some(("value", "field", |_| true)),
         _ => None,
     }
 }
@@ -32,7 +32,7 @@ fn is_list(value: &Value) -> bool {
 }
 
 /// What the reply of an operation lacks, if it is malformed.
-pub(super) fn lack(workload: WorkloadKind, operation: &Operation) -> Option<String> {
+pub(super) fn lack(workload: Workload, operation: &Operation) -> Option<String> {
     let (reply, kind) = (operation.reply.as_ref()?, operation.kind());
     match (operation.result(), form(workload, kind)) {
         (Some(_), Some((field, what, fits))) if !reply.get(field).is_some_and(fits) => {
@@ -44,7 +44,7 @@ pub(super) fn lack(workload: WorkloadKind, operation: &Operation) -> Option<Stri
     }
 }
 
-pub(super) fn check_forms(check: &mut Check<'_>, workload: WorkloadKind) {
+pub(super) fn check_forms(check: &mut Check<'_>, workload: Workload) {
     let summaries = check.summaries.iter().enumerate();
     for (place, Summary { kind, .. }) in summaries.filter(|(_, summary)| summary.is_malformed) {
         let operation = &check.history[place];

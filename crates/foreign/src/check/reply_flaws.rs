@@ -4,7 +4,7 @@
 use super::summary::{Summary, summaries};
 use crate::message::{error_body, excerpt};
 use crate::operation::Operation;
-use crate::workload_kind::WorkloadKind;
+use crate::workload::Workload;
 use serde_json::{Map, Value};
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
@@ -34,13 +34,13 @@ pub(super) enum ResultField {
 }
 
 impl ResultField {
-    pub(super) fn of(workload: WorkloadKind, operation: &Operation) -> Self {
+    pub(super) fn of(workload: Workload, operation: &Operation) -> Self {
         let kind = operation.kind();
         let Some(field) = result_field(workload, kind) else { return Self::Other };
         let Some(reply) = operation.result() else { return Self::Other };
         // Go also writes a map without entries as `null`. That is a result only where a list or any
         // value belongs.
-        let refuses_null = workload == WorkloadKind::Kafka || is_counter(workload);
+        let refuses_null = workload == Workload::Kafka || is_counter(workload);
         // PHP and Lua write it as `[]`.
         let may_be_empty_map = || {
             kind == "list_committed_offsets"
@@ -64,12 +64,12 @@ impl ResultField {
 /// What Maelstrom would object to in replies that are accepted here: a sentence for each kind of
 /// flaw and type of request, with the first example.
 #[must_use]
-pub fn remarks_on_replies(workload: WorkloadKind, history: &[Operation]) -> Vec<String> {
+pub fn remarks_on_replies(workload: Workload, history: &[Operation]) -> Vec<String> {
     remarks(workload, history, &summaries(workload, history))
 }
 
 pub(super) fn remarks(
-    workload: WorkloadKind,
+    workload: Workload,
     history: &[Operation],
     summaries: &[Summary<'_>],
 ) -> Vec<String> {
@@ -89,12 +89,12 @@ pub(super) fn remarks(
 
 /// The history as it is checked: the outcome of a reply that leaves out its result is unknown.
 #[must_use]
-pub fn without_omissions(workload: WorkloadKind, history: &[Operation]) -> Cow<'_, [Operation]> {
+pub fn without_omissions(workload: Workload, history: &[Operation]) -> Cow<'_, [Operation]> {
     with_omissions_unknown(workload, history, &summaries(workload, history))
 }
 
 pub(super) fn with_omissions_unknown<'a>(
-    workload: WorkloadKind,
+    workload: Workload,
     history: &'a [Operation],
     summaries: &[Summary<'_>],
 ) -> Cow<'a, [Operation]> {
@@ -127,11 +127,11 @@ fn omissions(summaries: &[Summary<'_>]) -> Vec<usize> {
 }
 
 /// The field that has the result of a request of this type.
-fn result_field(workload: WorkloadKind, kind: &str) -> Option<&'static str> {
+fn result_field(workload: Workload, kind: &str) -> Option<&'static str> {
     Some(match kind {
         "echo" => "echo",
         "generate" => "id",
-        "read" if workload == WorkloadKind::Broadcast => "messages",
+        "read" if workload == Workload::Broadcast => "messages",
         "read" => "value",
         "send" => "offset",
         "poll" => "msgs",
@@ -141,17 +141,17 @@ fn result_field(workload: WorkloadKind, kind: &str) -> Option<&'static str> {
     })
 }
 
-fn is_counter(workload: WorkloadKind) -> bool {
-    matches!(workload, WorkloadKind::GCounter | WorkloadKind::PnCounter)
+fn is_counter(workload: Workload) -> bool {
+    matches!(workload, Workload::GCounter | Workload::PnCounter)
 }
 
-fn other_field(workload: WorkloadKind, operation: &Operation) -> Option<&str> {
+fn other_field(workload: Workload, operation: &Operation) -> Option<&str> {
     let result = result_field(workload, operation.kind());
     let mut fields = operation.result()?.as_object()?.keys().map(String::as_str);
     fields.find(|field| !COMMON_FIELDS.contains(field) && Some(*field) != result)
 }
 
-pub(super) fn flaw_of(workload: WorkloadKind, operation: &Operation) -> Option<Flaw> {
+pub(super) fn flaw_of(workload: Workload, operation: &Operation) -> Option<Flaw> {
     let reply = operation.result()?;
     if other_field(workload, operation).is_some() {
         Some(Flaw::OtherField)
@@ -164,12 +164,12 @@ pub(super) fn flaw_of(workload: WorkloadKind, operation: &Operation) -> Option<F
     }
 }
 
-fn reply_has_list(workload: WorkloadKind, operation: &Operation) -> bool {
+fn reply_has_list(workload: Workload, operation: &Operation) -> bool {
     let field = result_field(workload, operation.kind());
     operation.result().zip(field).is_some_and(|(reply, field)| reply[field].is_array())
 }
 
-fn remark(workload: WorkloadKind, flaw: Flaw, first: &Operation, count: usize) -> String {
+fn remark(workload: Workload, flaw: Flaw, first: &Operation, count: usize) -> String {
     let (node, kind) = (&first.node, first.kind());
     let reply = excerpt(&first.reply.as_ref().map(Value::to_string).unwrap_or_default());
     let cause = match flaw {
@@ -208,12 +208,12 @@ fn remark(workload: WorkloadKind, flaw: Flaw, first: &Operation, count: usize) -
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::{Demands, check_plan};
+    use crate::check::{Demands, check_history};
     use crate::{Fault, Plan, Validity, Verdict};
     use serde_json::json;
 
     /// Operations one after the other, of which the last is final.
-    fn checked(workload: WorkloadKind, exchanges: &[[Value; 2]]) -> (Verdict, Vec<String>) {
+    fn checked(workload: Workload, exchanges: &[[Value; 2]]) -> (Verdict, Vec<String>) {
         let operation = |(place, [request, reply]): (usize, &[Value; 2])| Operation {
             client: "c1".to_owned(),
             node: "n0".to_owned(),
@@ -224,7 +224,7 @@ mod tests {
             is_final: place + 1 == exchanges.len(),
         };
         let history: Vec<_> = exchanges.iter().enumerate().map(operation).collect();
-        let verdict = check_plan(&Plan::of(workload), &history, &Demands::default(), 0);
+        let verdict = check_history(&Plan::of(workload), &history, &Demands::default(), 0);
         (verdict, remarks_on_replies(workload, &history))
     }
 
@@ -245,10 +245,10 @@ mod tests {
         let sent = broadcast(json!({ "type": "broadcast_ok" }));
         let timeout = [json!({ "type": "broadcast", "message": 2 }), json!({ "type": "error" })];
         let exchanges = [messages(Value::Null), sent.clone(), timeout, messages(json!([1, 2]))];
-        let (verdict, remarks) = checked(WorkloadKind::Broadcast, &exchanges);
+        let (verdict, remarks) = checked(Workload::Broadcast, &exchanges);
         assert_eq!((verdict.validity, remarks), (Validity::Valid, vec![]), "{verdict:?}");
         assert_eq!(verdict.figures["stats"]["info-count"], 1);
-        let (verdict, _) = checked(WorkloadKind::Broadcast, &[sent, messages(Value::Null)]);
+        let (verdict, _) = checked(Workload::Broadcast, &[sent, messages(Value::Null)]);
         assert_eq!(verdict.findings[0].fault, Fault::Lost);
     }
 
@@ -262,22 +262,22 @@ mod tests {
             (json!({ "type": "broadcast_ok", "msg_id": null }), "“msg_id” must be an integer"),
         ] {
             let exchanges = [broadcast(reply), messages(json!([1]))];
-            let (verdict, remarks) = checked(WorkloadKind::Broadcast, &exchanges);
+            let (verdict, remarks) = checked(Workload::Broadcast, &exchanges);
             assert_eq!((verdict.validity, remarks.len()), (Validity::Valid, 1));
             assert!(remarks[0].contains(cause), "{remarks:?}");
         }
         let sum = read(json!({ "type": "read_ok", "value": 0.0 }));
-        let (verdict, remarks) = checked(WorkloadKind::GCounter, &[sum]);
+        let (verdict, remarks) = checked(Workload::GCounter, &[sum]);
         assert!(verdict.validity == Validity::Valid && remarks[0].contains("without a fraction"));
     }
 
     #[test]
     fn a_result_may_be_left_out_at_times_but_not_always_or_in_a_final_read() {
         let (empty, whole) = (read(json!({ "type": "read_ok" })), messages(json!([])));
-        let (verdict, remarks) = checked(WorkloadKind::Broadcast, &[empty.clone(), whole.clone()]);
+        let (verdict, remarks) = checked(Workload::Broadcast, &[empty.clone(), whole.clone()]);
         assert!(verdict.validity == Validity::Valid && remarks[0].contains("needs “messages”"));
         for exchanges in [[empty.clone(), empty.clone()], [whole, empty]] {
-            let (verdict, remarks) = checked(WorkloadKind::Broadcast, &exchanges);
+            let (verdict, remarks) = checked(Workload::Broadcast, &exchanges);
             assert_eq!((verdict.findings[0].fault, remarks.len()), (Fault::Malformed, 0));
         }
     }
@@ -285,7 +285,7 @@ mod tests {
     #[test]
     fn a_count_that_is_null_at_times_is_left_out() {
         let count = |value| read(json!({ "type": "read_ok", "value": value }));
-        let (verdict, _) = checked(WorkloadKind::GCounter, &[count(Value::Null), count(json!(0))]);
+        let (verdict, _) = checked(Workload::GCounter, &[count(Value::Null), count(json!(0))]);
         assert_eq!(verdict.validity, Validity::Valid, "{verdict:?}");
     }
 
@@ -305,7 +305,7 @@ mod tests {
             send(2, json!({ "type": "send_ok", "offset": 1 })),
             poll(json!({ "k": [[0, 1], [1, 2]] })),
         ];
-        let (verdict, remarks) = checked(WorkloadKind::Kafka, &exchanges);
+        let (verdict, remarks) = checked(Workload::Kafka, &exchanges);
         assert_eq!((verdict.validity, remarks.len()), (Validity::Valid, 2), "{verdict:?}");
     }
 }

@@ -6,7 +6,7 @@
 use super::replies;
 use super::reply_flaws::{self, Flaw, ResultField};
 use crate::operation::{Operation, Outcome};
-use crate::workload_kind::WorkloadKind;
+use crate::workload::Workload;
 use std::collections::BTreeSet;
 
 pub(super) struct Summary<'a> {
@@ -20,7 +20,7 @@ pub(super) struct Summary<'a> {
 }
 
 /// A summary for each operation of a history.
-pub(super) fn summaries(workload: WorkloadKind, history: &[Operation]) -> Vec<Summary<'_>> {
+pub(super) fn summaries(workload: Workload, history: &[Operation]) -> Vec<Summary<'_>> {
     let mut kinds: BTreeSet<&str> = BTreeSet::new();
     let mut summaries = Vec::with_capacity(history.len());
     for operation in history {

@@ -19,7 +19,7 @@ fn history(operations: &[(&str, Value, Value)], finals: usize) -> Vec<Operation>
 }
 
 fn checked(workload: Workload, operations: &[(&str, Value, Value)], finals: usize) -> Verdict {
-    check(workload, &history(operations, finals), &Demands::default(), 0)
+    check_history(&Plan::of(workload), &history(operations, finals), &Demands::default(), 0)
 }
 
 fn culprit(verdict: &Verdict) -> (Fault, Option<usize>, Option<usize>) {
@@ -73,7 +73,7 @@ fn availability_and_messages_are_held_to_the_demands() {
         let messages_per_operation_max = Some(3);
         let demands =
             Demands { availability_ppm, messages_per_operation_max, ..Demands::default() };
-        check(Workload::Echo, &history(&operations, 0), &demands, messages)
+        check_history(&Plan::of(Workload::Echo), &history(&operations, 0), &demands, messages)
     };
     assert_eq!(with(500_000, 6).validity, Validity::Valid);
     assert_eq!(with(500_000, 6).figures["availability"]["ok-fraction"], 0.5);
@@ -125,7 +125,7 @@ fn a_message_that_takes_too_long_is_named() {
     let operations = history(&[&[broadcast("n0", 7)], &reads[..]].concat(), 1);
     let within = |ms| {
         let demands = Demands { stable_latency_ms_max: Some(ms), ..Demands::default() };
-        check(Workload::Broadcast, &operations, &demands, 0)
+        check_history(&Plan::of(Workload::Broadcast), &operations, &demands, 0)
     };
     assert_eq!(within(999).validity, Validity::Valid);
     assert_eq!(culprit(&within(998)), (Fault::TooCostly, Some(1), Some(0)));
@@ -148,8 +148,8 @@ fn a_counter_ends_with_the_sure_additions_and_some_of_the_others() {
     assert_eq!((-1..12).filter(|value| is_valid(*value)).collect::<Vec<_>>(), [3, 5, 7, 9]);
 }
 
-fn checked_as(workload: WorkloadKind, operations: &[(&str, Value, Value)]) -> Verdict {
-    check_plan(&Plan::of(workload), &history(operations, 1), &Demands::default(), 0)
+fn checked_as(workload: Workload, operations: &[(&str, Value, Value)]) -> Verdict {
+    check_history(&Plan::of(workload), &history(operations, 1), &Demands::default(), 0)
 }
 
 #[test]
@@ -159,7 +159,7 @@ fn a_counter_may_go_below_zero() {
         let sure = add(-3, json!({ "type": "add_ok" }));
         let operations =
             [sure, add(-4, Value::Null), add(1, Value::Null), read("n1", "value", json!(value))];
-        checked_as(WorkloadKind::PnCounter, &operations).validity == Validity::Valid
+        checked_as(Workload::PnCounter, &operations).validity == Validity::Valid
     };
     assert_eq!((-9..5).filter(|value| is_valid(*value)).collect::<Vec<_>>(), [-7, -6, -3, -2]);
 }
@@ -171,7 +171,7 @@ fn a_counter_with_too_many_possible_sums_is_only_held_to_their_bounds() {
         let mut operations: Vec<_> = (0..35).map(|it| add(3_i64.pow(it), Value::Null)).collect();
         operations.push(add(0, json!({ "type": "add_ok" })));
         operations.push(read("n1", "value", json!(value)));
-        checked_as(WorkloadKind::PnCounter, &operations).validity
+        checked_as(Workload::PnCounter, &operations).validity
     };
     assert_eq!((validity(2), validity(-1)), (Validity::Unknown, Validity::Invalid));
 }
@@ -183,7 +183,7 @@ fn a_set_ends_with_every_element_that_was_acknowledged() {
     };
     let ending = |last| {
         let empty = read("n1", "value", Value::Null);
-        checked_as(WorkloadKind::GSet, &[empty, add(1), add(2), read("n1", "value", last)])
+        checked_as(Workload::GSet, &[empty, add(1), add(2), read("n1", "value", last)])
     };
     assert_eq!(ending(json!([2, 1])).validity, Validity::Valid);
     let text = "At the end n1 lacks the element 2, which n0 acknowledged at 2.001 s.";

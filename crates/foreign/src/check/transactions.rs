@@ -12,7 +12,7 @@ mod tests;
 use super::{Check, Demands};
 use crate::plan::Plan;
 use crate::verdict::Fault;
-use crate::workload_kind::WorkloadKind;
+use crate::workload::Workload;
 use faultline_check::transactions::{
     self, Anomaly, AnomalyKind, ConsistencyModel, DataType, Doubt, Outcome, Report,
 };
@@ -28,7 +28,7 @@ struct Cases<'a> {
 }
 
 pub(super) fn check(check: &mut Check<'_>, plan: &Plan, demands: &Demands) -> Value {
-    let is_list = plan.workload == WorkloadKind::TxnListAppend;
+    let is_list = plan.workload == Workload::TxnListAppend;
     let data_type = if is_list { DataType::List } else { DataType::Register };
     let Some(history) = History::read(check, data_type) else { return json!({}) };
     let models = &plan.consistency_models;

@@ -4,7 +4,7 @@
 use super::Plan;
 use crate::message::kind_of;
 use crate::operation::Operation;
-use crate::workload_kind::WorkloadKind;
+use crate::workload::Workload;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -55,7 +55,7 @@ impl ClientState {
         plan: &Plan,
         made: impl IntoIterator<Item = &'a Value>,
     ) -> Option<Value> {
-        if plan.workload != WorkloadKind::Kafka {
+        if plan.workload != Workload::Kafka {
             return plan.workload.has_final_reads().then(|| json!({ "type": "read" }));
         }
         *self = Self::default();

@@ -1,7 +1,6 @@
 use super::*;
 use crate::message::kind_of;
 use crate::operation::Operation;
-use crate::workload::Workload;
 use std::collections::BTreeMap;
 
 fn ended(request: Value, reply: Value, at_us: u64, is_final: bool) -> Operation {
@@ -14,16 +13,17 @@ fn poll_ok(logs: Value) -> Value {
 }
 
 #[test]
-fn the_first_five_workloads_ask_what_they_ask_without_a_plan() {
-    for workload in Workload::ALL {
-        let expected = (0..100).map(|number| Requests::of(workload).nth(7, number));
-        assert!(Plan::of(workload).requests(7).take(100).eq(expected), "{workload:?}");
-    }
+fn keys_are_given_up_in_turn() {
+    let plan = Plan { key_count: 2, ..Plan::of(Workload::LinKv) };
+    let key = |request: Value| request["key"].as_u64().expect("a key");
+    let keys: Vec<u64> = plan.requests(1).take(240).map(key).collect();
+    assert!(keys[..120].iter().all(|key| *key < 2));
+    assert!(keys[120..].iter().all(|key| (2..4).contains(key)));
 }
 
 #[test]
 fn each_workload_asks_for_its_kinds_and_no_others() {
-    for workload in WorkloadKind::ALL {
+    for workload in Workload::ALL {
         let plan = Plan::of(*workload);
         let requests = plan.requests(1).take(500).chain(plan.setup(&["n0".to_owned()]));
         let kinds: BTreeSet<String> = requests.map(|body| kind_of(&body).to_owned()).collect();
@@ -35,7 +35,7 @@ fn each_workload_asks_for_its_kinds_and_no_others() {
 
 #[test]
 fn transactions_keep_to_their_limits_and_never_write_a_value_twice() {
-    let mut plan = Plan::of(WorkloadKind::TxnListAppend);
+    let mut plan = Plan::of(Workload::TxnListAppend);
     (plan.key_count, plan.max_txn_length, plan.max_writes_per_key) = (3, 6, 5);
     let mut written: BTreeMap<u64, Vec<u64>> = BTreeMap::new();
     let mut lengths = BTreeSet::new();
@@ -53,7 +53,7 @@ fn transactions_keep_to_their_limits_and_never_write_a_value_twice() {
 
 #[test]
 fn a_client_commits_what_it_has_polled_and_goes_on_from_there() {
-    let (plan, mut client) = (Plan::of(WorkloadKind::Kafka), ClientState::default());
+    let (plan, mut client) = (Plan::of(Workload::Kafka), ClientState::default());
     let suggested = |key: &str| json!({ "type": "poll", "offsets": { key: 0 } });
     let first = client.prepare(suggested("a"));
     let commit =
@@ -72,7 +72,7 @@ fn a_client_commits_what_it_has_polled_and_goes_on_from_there() {
 
 #[test]
 fn the_final_polls_go_on_until_every_message_is_seen_or_the_time_is_over() {
-    let (plan, mut client) = (Plan::of(WorkloadKind::Kafka), ClientState::default());
+    let (plan, mut client) = (Plan::of(Workload::Kafka), ClientState::default());
     let send = |key: &str, message: u64| json!({ "type": "send", "key": key, "msg": message });
     let sends = [send("a", 1), send("b", 1), send("b", 2)];
     let first = client.final_request(&plan, &sends).expect("kafka has final polls");

@@ -6,7 +6,7 @@ use crate::node::Node;
 use crate::node_log::LOG_BYTES_MAX;
 use faultline_foreign::recording::{TEXT_BYTES_MAX, shortened};
 use faultline_foreign::{
-    Demands, FINDINGS_MAX, Fault, Finding, Operation, Validity, Verdict, WorkloadKind, check_plan,
+    Demands, FINDINGS_MAX, Fault, Finding, Operation, Validity, Verdict, Workload, check_history,
     excerpt,
 };
 use std::collections::BTreeMap;
@@ -25,7 +25,7 @@ impl Test<'_, '_> {
             ..Demands::default()
         };
         let server_messages = self.network.server_messages();
-        let mut verdict = check_plan(&self.plan, history, &demands, server_messages);
+        let mut verdict = check_history(&self.plan, history, &demands, server_messages);
         verdict
             .figures
             .insert("net".to_owned(), self.network.figures(self.clients.operation_count()));
@@ -87,7 +87,7 @@ impl Test<'_, '_> {
     /// Every echo needs its reply unless there was a fault meanwhile, and so does every final read.
     /// A log is polled repeatedly, and each node's last poll counts. Each node is blamed once.
     fn demand_replies(&self, verdict: &mut Verdict, is_blamed: &mut [bool]) {
-        let is_echo = self.options.workload == WorkloadKind::Echo;
+        let is_echo = self.options.workload == Workload::Echo;
         let history = self.clients.history.iter().enumerate();
         let final_reads = history.clone().filter(|(_, operation)| operation.is_final);
         let last_reads: BTreeMap<_, _> = final_reads.map(|(index, it)| (&it.node, index)).collect();

@@ -3,7 +3,7 @@
 use super::{Stop, Test, fraction};
 use crate::address::Address;
 use crate::options::{Distribution, Options};
-use faultline_foreign::{Message, Service, ServiceKind, WorkloadKind, excerpt};
+use faultline_foreign::{Message, Service, ServiceKind, Workload, excerpt};
 use faultline_kernel::{KeyedRng, RngPurpose};
 use serde::Deserialize;
 use serde_json::value::RawValue;
@@ -253,7 +253,7 @@ impl Test<'_, '_> {
             return self.go_on_with_setup(msg_id, &reply);
         }
         if let Some(place) = self.clients.awaited(client, msg_id) {
-            if self.options.workload == WorkloadKind::UniqueIds {
+            if self.options.workload == Workload::UniqueIds {
                 keep_all_digits(&mut reply, packet.body());
             }
             self.end_operation(place, Some(reply));

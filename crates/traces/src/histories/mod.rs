@@ -15,7 +15,7 @@ mod workloads;
 use crate::history_file::{Entry, HistoryFile};
 use crate::{CheckOptions, Imported};
 use faultline_foreign::recording::{Action, Event, Recording, TEXT_BYTES_MAX, shortened};
-use faultline_foreign::{Verdict, WorkloadKind};
+use faultline_foreign::{Verdict, Workload};
 use lanes::Lanes;
 use serde_json::{Value, json};
 use timeline::{Call, Timeline};
@@ -42,7 +42,7 @@ pub(crate) fn import(
         false => workloads::record(&file, options, &mut recording)?,
     };
     let imported = Imported { recording, events: file.entries().len(), runs: 1 };
-    Ok((imported, workload.is_some_and(WorkloadKind::has_transactions)))
+    Ok((imported, workload.is_some_and(Workload::has_transactions)))
 }
 
 /// Gives a recording the clients of a timeline, and an event for each call and each end. `line`

@@ -6,7 +6,7 @@ use crate::text::capitalised;
 use faultline_check::{LineKind, Model, OpFunction, Verdict as Order, check};
 use faultline_foreign::recording::Recording;
 use faultline_foreign::{
-    Demands, Evidence, Fault, Finding, Operation, Plan, Verdict, WorkloadKind, check_plan,
+    Demands, Evidence, Fault, Finding, Operation, Plan, Verdict, Workload, check_history,
     error_body, error_code, excerpt,
 };
 use serde_json::{Value, json};
@@ -138,7 +138,7 @@ fn evidence(timeline: &Timeline<'_>, until_us: u64) -> Option<(Finding, Evidence
     let operations = calls.map(|call| operation(timeline, call, until_us));
     let operations: Vec<Operation> = operations.collect::<Option<_>>()?;
     let demands = Demands { steps_max: STEPS_MAX, ..timeline.demands() };
-    let verdict = check_plan(&Plan::of(WorkloadKind::LinKv), &operations, &demands, 0);
+    let verdict = check_history(&Plan::of(Workload::LinKv), &operations, &demands, 0);
     let finding = verdict.findings.iter().find(|it| it.fault == Fault::NotLinearizable)?;
     Some((finding.clone(), verdict.evidence_of(finding)?))
 }

@@ -8,7 +8,7 @@ use super::timeline::{Call, Timeline};
 use crate::CheckOptions;
 use crate::history_file::{Entry, HistoryFile};
 use faultline_foreign::recording::{Recording, shortened};
-use faultline_foreign::{Fault, Operation, Plan, Verdict, WorkloadKind, check_plan, excerpt};
+use faultline_foreign::{Fault, Operation, Plan, Verdict, Workload, check_history, excerpt};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
@@ -24,7 +24,7 @@ pub(super) fn record(
     file: &HistoryFile,
     options: &CheckOptions,
     recording: &mut Recording,
-) -> Result<Option<WorkloadKind>, String> {
+) -> Result<Option<Workload>, String> {
     let timeline = Timeline::of(file, file.entries())?;
     let lanes = super::draw(&timeline, recording, |call, end| line(&timeline, call, end));
     let (workload, places, mut operations) = match recognise(&timeline) {
@@ -54,7 +54,7 @@ pub(super) fn record(
     if workload.has_final_reads() && !file.is_cut_off() {
         recording.remarks.extend(final_reads::infer(&mut operations));
     }
-    let mut verdict = check_plan(&plan, &operations, &timeline.demands(), 0);
+    let mut verdict = check_history(&plan, &operations, &timeline.demands(), 0);
     if !file.is_cut_off() {
         demand_successes(&operations, &mut verdict);
     }
@@ -128,13 +128,11 @@ fn line(timeline: &Timeline<'_>, call: &Call<'_>, end: Option<&Entry>) -> Value 
 
 /// The workload, and its operations with the places of their calls. The error says why the history
 /// cannot be checked.
-fn recognise(
-    timeline: &Timeline<'_>,
-) -> Result<(WorkloadKind, Vec<usize>, Vec<Operation>), String> {
+fn recognise(timeline: &Timeline<'_>) -> Result<(Workload, Vec<usize>, Vec<Operation>), String> {
     let functions: BTreeSet<&str> = timeline.calls.iter().map(Call::function).collect();
     let workload = workload(timeline, &functions);
     // The example of Elle's paper names no process, but runs one transaction at a time.
-    let is_in_turn = workload.is_some_and(WorkloadKind::has_transactions)
+    let is_in_turn = workload.is_some_and(Workload::has_transactions)
         && timeline.calls.is_sorted_by(|one, next| one.end.is_some_and(|it| it.at_us < next.at_us));
     if timeline.file.lacks_processes && !timeline.lacks_calls && !is_in_turn {
         return Err("its entries name no process, so it is only a guess which reply belongs to \
@@ -168,7 +166,7 @@ fn recognise(
         places.push(place);
         let mut operation = timeline.operation(call, request, reply);
         // The findings about logs name a client and its node in one sentence.
-        if workload == WorkloadKind::Kafka && operation.node == operation.client {
+        if workload == Workload::Kafka && operation.node == operation.client {
             operation.node = format!("the node of {}", operation.client);
         }
         operations.push(operation);
@@ -176,7 +174,7 @@ fn recognise(
     Ok((workload, places, operations))
 }
 
-fn workload(timeline: &Timeline<'_>, functions: &BTreeSet<&str>) -> Option<WorkloadKind> {
+fn workload(timeline: &Timeline<'_>, functions: &BTreeSet<&str>) -> Option<Workload> {
     const OF_KAFKA: [&str; 6] =
         ["send", "poll", "assign", "crash", "commit_offsets", "list_committed_offsets"];
     let has_only = |names: &[&str]| functions.iter().all(|name| names.contains(name));
@@ -188,18 +186,18 @@ fn workload(timeline: &Timeline<'_>, functions: &BTreeSet<&str>) -> Option<Workl
     let first_read =
         reads.filter_map(Call::result).map(|it| timeline.value(it)).find(|it| !it.is_null());
     if has_only(&["echo"]) {
-        Some(WorkloadKind::Echo)
+        Some(Workload::Echo)
     } else if has_only(&["generate"]) {
-        Some(WorkloadKind::UniqueIds)
+        Some(Workload::UniqueIds)
     } else if has_only(&["read"]) {
         // Only our own files tell by the reply.
         first_read.filter(|it| it["type"] == "read_ok").map(|reply| match &reply["value"] {
-            _ if reply.get("messages").is_some() => WorkloadKind::Broadcast,
-            Value::Number(_) => WorkloadKind::GCounter,
-            _ => WorkloadKind::GSet,
+            _ if reply.get("messages").is_some() => Workload::Broadcast,
+            Value::Number(_) => Workload::GCounter,
+            _ => Workload::GSet,
         })
     } else if has_only(&["broadcast", "read"]) {
-        Some(WorkloadKind::Broadcast)
+        Some(Workload::Broadcast)
     } else if has_only(&["add", "read"]) {
         let is_negative =
             |add: Value| add.get("delta").unwrap_or(&add).as_i64().is_some_and(i64::is_negative);
@@ -208,12 +206,12 @@ fn workload(timeline: &Timeline<'_>, functions: &BTreeSet<&str>) -> Option<Workl
             None => first_read.is_some_and(|value| value.is_array()),
         };
         Some(match is_set {
-            true => WorkloadKind::GSet,
-            false if asked("add").any(is_negative) => WorkloadKind::PnCounter,
-            false => WorkloadKind::GCounter,
+            true => Workload::GSet,
+            false if asked("add").any(is_negative) => Workload::PnCounter,
+            false => Workload::GCounter,
         })
     } else if has_only(&OF_KAFKA) {
-        Some(WorkloadKind::Kafka)
+        Some(Workload::Kafka)
     } else if has_only(&["txn", ""]) {
         Some(kind_of_transactions(timeline))
     } else {
@@ -222,15 +220,15 @@ fn workload(timeline: &Timeline<'_>, functions: &BTreeSet<&str>) -> Option<Workl
 }
 
 /// The first write or append tells. If there is none, the reads do.
-fn kind_of_transactions(timeline: &Timeline<'_>) -> WorkloadKind {
-    let mut kind = WorkloadKind::TxnRwRegister;
+fn kind_of_transactions(timeline: &Timeline<'_>) -> Workload {
+    let mut kind = Workload::TxnRwRegister;
     for call in &timeline.calls {
         let value = timeline.value(call.result().unwrap_or(call.entry));
         for step in value.get("txn").unwrap_or(&value).as_array().into_iter().flatten() {
             match bodies::step_name(&step[0]) {
-                Some("append") => return WorkloadKind::TxnListAppend,
-                Some("w") => return WorkloadKind::TxnRwRegister,
-                _ if step[2].is_array() => kind = WorkloadKind::TxnListAppend,
+                Some("append") => return Workload::TxnListAppend,
+                Some("w") => return Workload::TxnRwRegister,
+                _ if step[2].is_array() => kind = Workload::TxnListAppend,
                 _ => {}
             }
         }

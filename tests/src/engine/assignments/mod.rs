@@ -44,7 +44,7 @@ fn without_disk() -> String {
 
 /// It sends each element once, and passes only the run without faults.
 fn without_retries() -> String {
-    code::starter(code::WorkloadKind::GSet).expect("it exists").program
+    code::starter(code::Workload::GSet).expect("it exists").program
 }
 
 fn check(course: &Course, program: &str) -> AssignmentCheck {

@@ -2,7 +2,7 @@
 //! in them, and the starting programs of all workloads.
 
 use super::{PARTITION, played, read};
-use faultline_lab::code::{self, Evidence, Report, Validity, WorkloadKind};
+use faultline_lab::code::{self, Evidence, Report, Validity, Workload};
 use serde_json::json;
 
 /// A log is one value of `lin-kv`, and a send repeats its compare-and-set until it succeeds.
@@ -134,10 +134,10 @@ fn the_starting_programs_of_these_and_of_transactions_pass_until_a_node_crashes(
     let crash = r#"inputs = [
         { at = "3s", do = "crash", node = "n0" }, { at = "3.1s", do = "restart", node = "n0" },
     ]"#;
-    for workload in WorkloadKind::ALL.iter().filter(|it| it.as_workload().is_none()) {
+    for workload in &Workload::ALL[Workload::GSet as usize..] {
         let mut scenario = code::starter(*workload).expect("each has one");
         let (session, calm) = played(scenario.clone());
-        assert_eq!(code::workload_kind(&session), Some(*workload));
+        assert_eq!(code::workload(&session), Some(*workload));
         assert_eq!(calm.validity, Validity::Valid, "{workload:?}: {}", calm.summary);
         scenario.inputs = read(workload.name(), "", crash, "").expect("it is sound").inputs;
         let (_, broken) = played(scenario);

@@ -58,7 +58,7 @@ fn without_an_engine_a_link_is_read_but_not_opened() {
     let opened = Session::open(scenario).map(|_| ()).map_err(|error| error.to_string());
     assert!(code::has_host() || opened.is_err_and(|error| error.contains("no engine")));
     assert!(protocols().all(|(about, _)| about.id != code::PROTOCOL), "it is in no list");
-    assert!(Workload::ALL.into_iter().all(|workload| code::starter(workload).is_ok()));
+    assert!(Workload::ALL.iter().copied().all(|workload| code::starter(workload).is_ok()));
 }
 
 #[test]
@@ -106,6 +106,6 @@ fn runs_stay_as_they_are() {
         all.for_each(|body| bodies.bytes(body.as_bytes()));
         format!("{} {check} {:016x} {:?}\n", workload.name(), bodies.value(), report.validity)
     };
-    let found: String = Workload::ALL.into_iter().zip(programs).map(check).collect();
+    let found: String = Workload::ALL.iter().copied().zip(programs).map(check).collect();
     assert_eq!(found, include_str!("runs.txt"), "{found}");
 }

@@ -1,7 +1,7 @@
 //! A database in JavaScript that passes, and for each anomaly a mistake in it that is caught.
 
 use super::{PARTITION, played, read};
-use faultline_foreign::{ConsistencyModel, Demands, Operation, Plan, WorkloadKind, check_plan};
+use faultline_foreign::{ConsistencyModel, Demands, Operation, Plan, Workload, check_history};
 use faultline_lab::Session;
 use faultline_lab::code::{self, Evidence, Fault, Report, Validity};
 use serde::Deserialize;
@@ -66,10 +66,10 @@ fn anomalies_in_sessions(workload: &str, session: &Session) -> Value {
             (asked.ended_us, asked.reply) = (Some(row.time.0), Some(body));
         }
     }
-    let mut plan = Plan::of(WorkloadKind::named(workload).expect("it is one"));
+    let mut plan = Plan::of(Workload::named(workload).expect("it is one"));
     plan.consistency_models = vec![ConsistencyModel::StrongSessionSerializable];
     let history: Vec<Operation> = history.into_values().collect();
-    let verdict = check_plan(&plan, &history, &Demands::default(), 0);
+    let verdict = check_history(&plan, &history, &Demands::default(), 0);
     verdict.figures["workload"]["anomaly-types"].clone()
 }
 

@@ -7,7 +7,7 @@ use crate::code::open_exercise::OpenExercise;
 use crate::code::{choice, kept};
 use crate::opening::host_results;
 use crate::state::progress;
-use faultline_lab::code::WorkloadKind;
+use faultline_lab::code::Workload;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -28,9 +28,9 @@ impl CodePanel {
         let is_framed = host_results::host().is_some();
         // The plain link leads to this workload, and stands for all of them.
         let is_any =
-            !is_framed && self.exercise.is_none() && self.workload() == WorkloadKind::Broadcast;
+            !is_framed && self.exercise.is_none() && self.workload() == Workload::Broadcast;
         let fits = |it: &str| {
-            kept::is_same_subject(it, &self.subject()) || is_any && WorkloadKind::named(it).is_ok()
+            kept::is_same_subject(it, &self.subject()) || is_any && Workload::named(it).is_ok()
         };
         let handed_in = || {
             let text = self.exercise.as_ref()?.handed_in_if_newest(&progress::current())?;
@@ -39,14 +39,12 @@ impl CodePanel {
         };
         match is_start.then(|| handed_in().or_else(|| kept::open_latest(fits))).flatten() {
             Some((_, text)) if is_framed => self.text = text.into(),
-            Some((subject, text)) => {
-                self.replace_text(ctx, text, WorkloadKind::named(&subject).ok())
-            }
+            Some((subject, text)) => self.replace_text(ctx, text, Workload::named(&subject).ok()),
             None => self.text = kept::open_for(&self.running).map_or(self.text.clone(), Rc::from),
         }
     }
 
-    pub(super) fn choose_workload(&mut self, ctx: &Context<Self>, workload: WorkloadKind) {
+    pub(super) fn choose_workload(&mut self, ctx: &Context<Self>, workload: Workload) {
         if choice::is_written_for(&self.text, workload) {
             return self.run(ctx, Some(workload));
         }
@@ -57,7 +55,7 @@ impl CodePanel {
     }
 
     pub(super) fn open_file(&mut self, ctx: &Context<Self>, text: String) {
-        let mut workloads = [self.workload()].into_iter().chain(WorkloadKind::ALL.iter().copied());
+        let mut workloads = [self.workload()].into_iter().chain(Workload::ALL.iter().copied());
         let workload = workloads.find(|it| choice::is_written_for(&text, *it));
         kept::begin_anew();
         self.replace_text(ctx, text, workload);
@@ -71,7 +69,7 @@ impl CodePanel {
             && let Some(text) = kept::change(|store| store.open(id))
         {
             let workload = choice::of_subject(&entry.subject);
-            let is_free = self.exercise.is_none() && WorkloadKind::named(&entry.subject).is_ok();
+            let is_free = self.exercise.is_none() && Workload::named(&entry.subject).is_ok();
             // What was written for an exercise stays with it, and elsewhere a copy is changed.
             if !is_free && entry.subject != self.subject() {
                 kept::begin_anew();
@@ -86,7 +84,7 @@ impl CodePanel {
         &mut self,
         ctx: &Context<Self>,
         text: String,
-        workload: Option<WorkloadKind>,
+        workload: Option<Workload>,
     ) {
         (self.shows_files, self.is_foreign) = (false, false);
         self.edition += 1;

@@ -1,6 +1,6 @@
 use crate::evidence::Evidence;
 use crate::message::error_body;
-use crate::{Demands, Fault, Operation, Plan, Validity, Verdict, WorkloadKind, check_plan};
+use crate::{Demands, Fault, Operation, Plan, Validity, Verdict, Workload, check_history};
 use serde_json::{Value, json};
 
 type Exchange = (Value, Value);
@@ -27,7 +27,7 @@ fn checked(exchanges: &[Exchange]) -> Verdict {
         is_final: second as usize + 1 == exchanges.len(),
     };
     let history: Vec<Operation> = (0..).zip(exchanges).map(operation).collect();
-    check_plan(&Plan::of(WorkloadKind::Kafka), &history, &Demands::default(), 0)
+    check_history(&Plan::of(Workload::Kafka), &history, &Demands::default(), 0)
 }
 
 fn error_types(exchanges: &[Exchange]) -> Value {

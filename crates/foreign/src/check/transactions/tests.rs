@@ -1,10 +1,10 @@
-use crate::check::{Demands, check_plan};
+use crate::check::{Demands, check_history};
 use crate::evidence::{Evidence, ITEMS_MAX};
 use crate::message::error_body;
 use crate::operation::Operation;
 use crate::plan::Plan;
 use crate::verdict::{Fault, Validity, Verdict};
-use crate::workload_kind::WorkloadKind::{self, TxnListAppend, TxnRwRegister};
+use crate::workload::Workload::{self, TxnListAppend, TxnRwRegister};
 use faultline_check::transactions::ConsistencyModel;
 use serde_json::{Value, json};
 
@@ -29,7 +29,7 @@ fn committed(client: u64, second: u64, steps: Value) -> Operation {
 /// A history such as `wx1 | rx1 wy2 ; ry`, in which `wx1` writes 1 to the key `x` and `rx12` reads
 /// 1 and 2. A transaction with `!` fails, and one with `?` has no reply. Those between two `;` run
 /// in the same second, at the clients from `c0` on.
-fn history(workload: WorkloadKind, text: &str) -> Vec<Operation> {
+fn history(workload: Workload, text: &str) -> Vec<Operation> {
     let step = |word: &str| {
         let values: Vec<u8> = word.bytes().skip(2).map(|digit| digit - b'0').collect();
         let key = word.as_bytes()[1] - b'x';
@@ -53,10 +53,10 @@ fn history(workload: WorkloadKind, text: &str) -> Vec<Operation> {
     history
 }
 
-fn checked(workload: WorkloadKind, model: &str, history: &[Operation]) -> Verdict {
+fn checked(workload: Workload, model: &str, history: &[Operation]) -> Verdict {
     let mut plan = Plan::of(workload);
     plan.consistency_models = vec![ConsistencyModel::named(model).expect("it is a model")];
-    check_plan(&plan, history, &Demands::default(), 0)
+    check_history(&plan, history, &Demands::default(), 0)
 }
 
 fn lists(model: &str, text: &str) -> Verdict {
@@ -68,7 +68,7 @@ fn remarks(verdict: &Verdict) -> String {
 }
 
 /// A history that is valid, after one transaction that has this reply to these steps.
-fn with_reply(workload: WorkloadKind, asked: &str, reply: Value) -> Verdict {
+fn with_reply(workload: Workload, asked: &str, reply: Value) -> Verdict {
     let mut history = history(workload, &format!("{asked} ; wz1 ; rz1"));
     history[0].reply = Some(json!({ "type": "txn_ok", "txn": reply }));
     checked(workload, "strict-serializable", &history)

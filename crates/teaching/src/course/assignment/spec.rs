@@ -2,7 +2,7 @@
 
 use crate::course::{TITLE_CHARS_MAX, check_length};
 use faultline_code::{Setup, assignment_rules};
-use faultline_core::code::{self, ENGINE, PROGRAM_BYTES_MAX, PROTOCOL, WorkloadKind};
+use faultline_core::code::{self, ENGINE, PROGRAM_BYTES_MAX, PROTOCOL, Workload};
 use faultline_core::export_text::plain_line;
 use faultline_core::internal::parse;
 use faultline_core::scenario::Network;
@@ -83,15 +83,15 @@ impl AssignmentSpec {
     #[must_use]
     pub fn knob(&self, id: &str) -> Option<u64> {
         self.config.get(id).copied().or_else(|| match id {
-            AVAILABILITY => self.workload_kind().ok().map(Self::default_availability),
+            AVAILABILITY => self.workload().ok().map(Self::default_availability),
             _ => Setup::KNOBS.iter().find(|knob| knob.id == id).map(|knob| knob.default),
         })
     }
 
     /// The percentage of requests that must succeed if the teacher names none. With the default
     /// of a scenario, a program could pass by refusing every request. Keys depend on this.
-    fn default_availability(workload: WorkloadKind) -> u64 {
-        let may_refuse = matches!(workload, WorkloadKind::LinKv | WorkloadKind::Kafka);
+    fn default_availability(workload: Workload) -> u64 {
+        let may_refuse = matches!(workload, Workload::LinKv | Workload::Kafka);
         if may_refuse || workload.has_transactions() { 50 } else { 100 }
     }
 
@@ -101,7 +101,7 @@ impl AssignmentSpec {
         (self.text, self.hint) = (self.text.trim().to_owned(), self.hint.trim().to_owned());
         self.check_texts()?;
         self.check_run_count()?;
-        let workload = self.workload_kind()?;
+        let workload = self.workload()?;
         workload.name().clone_into(&mut self.workload);
         if self.code.trim().is_empty() {
             self.code = code::starter(workload)?.program;
@@ -116,10 +116,10 @@ impl AssignmentSpec {
         Ok(self)
     }
 
-    fn workload_kind(&self) -> Result<WorkloadKind, Error> {
+    fn workload(&self) -> Result<Workload, Error> {
         let read = faultline_core::read_knob(PROTOCOL, "workload", &self.workload);
         let (_, place) = read.map_err(|error| error.within("workload"))?;
-        let kind = usize::try_from(place).ok().and_then(|place| WorkloadKind::ALL.get(place));
+        let kind = usize::try_from(place).ok().and_then(|place| Workload::ALL.get(place));
         kind.copied().ok_or_else(|| Error::new("there is no such workload").within("workload"))
     }
 
@@ -197,8 +197,7 @@ impl RunSpec {
         (plain.title, plain.engine) = (assignment.title.clone(), ENGINE);
         plain.config.extend(assignment.config.clone().into_iter().chain(self.config.clone()));
         let rules = assignment_rules(assignment.has_services);
-        for (knob, value) in [("workload", assignment.workload_kind()? as u64), ("exercise", rules)]
-        {
+        for (knob, value) in [("workload", assignment.workload()? as u64), ("exercise", rules)] {
             if plain.config.insert(knob.to_owned(), value).is_some() {
                 let error = Error::new("the assignment's keys workload and services set this");
                 return Err(error.within(knob).within("config"));

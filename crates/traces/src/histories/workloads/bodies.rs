@@ -3,7 +3,7 @@
 
 use crate::histories::timeline::{Call, Timeline};
 use faultline_check::LineKind;
-use faultline_foreign::{WorkloadKind, error_body};
+use faultline_foreign::{Workload, error_body};
 use serde_json::{Value, json};
 
 /// Maelstrom's code for a request that has had no effect.
@@ -13,7 +13,7 @@ const ABORT: u64 = 14;
 pub(super) fn of(
     timeline: &Timeline<'_>,
     call: &Call<'_>,
-    workload: WorkloadKind,
+    workload: Workload,
 ) -> Option<(Value, Option<Value>)> {
     let asked = timeline.value(call.entry);
     if asked["type"] == call.function() {
@@ -22,7 +22,7 @@ pub(super) fn of(
     }
     let told = call.result().map(|entry| timeline.value(entry));
     let (kind, mut request, mut reply) = match workload {
-        WorkloadKind::Kafka => of_log(timeline, call, asked, told.as_ref())?,
+        Workload::Kafka => of_log(timeline, call, asked, told.as_ref())?,
         _ => of_other(workload, call.function(), asked, told.unwrap_or_default())?,
     };
     (request["type"], reply["type"]) = (kind.into(), format!("{kind}_ok").into());
@@ -39,22 +39,20 @@ pub(super) fn of(
 /// The type of a request, its other fields, and those of its reply if it succeeds.
 type Parts = (&'static str, Value, Value);
 
-fn of_other(workload: WorkloadKind, function: &str, asked: Value, told: Value) -> Option<Parts> {
+fn of_other(workload: Workload, function: &str, asked: Value, told: Value) -> Option<Parts> {
     // Clojure makes no difference between nil and an empty list.
     let list = |told: Value| if told.is_null() { json!([]) } else { told };
     Some(match (workload, function) {
-        (WorkloadKind::Echo, _) => {
+        (Workload::Echo, _) => {
             let reply = if told.is_object() { told } else { json!({ "echo": told }) };
             ("echo", json!({ "echo": asked }), reply)
         }
-        (WorkloadKind::UniqueIds, _) => ("generate", json!({}), json!({ "id": told })),
-        (WorkloadKind::Broadcast, "read") => ("read", json!({}), json!({ "messages": list(told) })),
-        (WorkloadKind::GSet, "read") => ("read", json!({}), json!({ "value": list(told) })),
+        (Workload::UniqueIds, _) => ("generate", json!({}), json!({ "id": told })),
+        (Workload::Broadcast, "read") => ("read", json!({}), json!({ "messages": list(told) })),
+        (Workload::GSet, "read") => ("read", json!({}), json!({ "value": list(told) })),
         (_, "read") => ("read", json!({}), json!({ "value": told })),
-        (WorkloadKind::Broadcast, _) => {
-            ("broadcast", json!({ "message": asked.as_u64()? }), json!({}))
-        }
-        (WorkloadKind::GSet, _) => ("add", json!({ "element": asked.as_u64()? }), json!({})),
+        (Workload::Broadcast, _) => ("broadcast", json!({ "message": asked.as_u64()? }), json!({})),
+        (Workload::GSet, _) => ("add", json!({ "element": asked.as_u64()? }), json!({})),
         (_, "add") => ("add", json!({ "delta": asked.as_i64()? }), json!({})),
         _ => {
             let done = if told.is_null() { told } else { steps(told, workload)? };
@@ -69,8 +67,8 @@ fn of_other(workload: WorkloadKind, function: &str, asked: Value, told: Value) -
 }
 
 /// The steps of a transaction, if each is `[r key value]` or a write of this workload.
-fn steps(mut value: Value, workload: WorkloadKind) -> Option<Value> {
-    let write = if workload == WorkloadKind::TxnListAppend { "append" } else { "w" };
+fn steps(mut value: Value, workload: Workload) -> Option<Value> {
+    let write = if workload == Workload::TxnListAppend { "append" } else { "w" };
     for step in value.as_array_mut()? {
         let parts = step.as_array_mut()?;
         let name = step_name(parts.first()?).filter(|name| ["r", write].contains(name))?;

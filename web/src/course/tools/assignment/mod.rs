@@ -11,7 +11,7 @@ use crate::base::lab::load_protocol;
 use crate::base::words;
 use crate::browser::engine;
 use crate::course::parts::{button, card};
-use faultline_lab::code::{self, WorkloadKind};
+use faultline_lab::code::{self, Workload};
 use faultline_lab::course::{Assignment, AssignmentSpec};
 use fields::{Edit, Fields};
 use gloo::timers::callback::Timeout;
@@ -63,7 +63,7 @@ pub(super) enum Msg {
 /// What the form of a new assignment begins with.
 pub(super) fn new_spec() -> AssignmentSpec {
     let mut spec = AssignmentSpec::default();
-    spec.workload.push_str(WorkloadKind::Broadcast.name());
+    spec.workload.push_str(Workload::Broadcast.name());
     spec.config.extend(NEW_KNOBS.map(|(knob, value)| (knob.to_owned(), value)));
     spec.runs.push(spec.next_run(false));
     spec

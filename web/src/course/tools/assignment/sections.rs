@@ -3,7 +3,7 @@
 use super::faults;
 use super::fields::{Fields, checkbox, labelled, line, number, program, prose, remove_button};
 use crate::base::words;
-use faultline_lab::code::{self, WorkloadKind};
+use faultline_lab::code::{self, Workload};
 use faultline_lab::course::{AssignmentSpec, RunSpec};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -23,7 +23,7 @@ const KNOBS: [(&str, &str); 9] = [
 
 /// The example program of an assignment's workload.
 pub(super) fn example_code(spec: &AssignmentSpec) -> String {
-    let starter = WorkloadKind::named(&spec.workload).ok().and_then(|it| code::starter(it).ok());
+    let starter = Workload::named(&spec.workload).ok().and_then(|it| code::starter(it).ok());
     starter.map(|scenario| scenario.program).unwrap_or_default()
 }
 
@@ -37,12 +37,12 @@ fn set_workload(spec: &mut AssignmentSpec, workload: String) {
 }
 
 pub(super) fn task(spec: &AssignmentSpec, fields: &Fields<AssignmentSpec>) -> Html {
-    let option = |it: &WorkloadKind| {
+    let option = |it: &Workload| {
         html! { <option selected={it.name() == spec.workload}>{ it.name() }</option> }
     };
     let chosen = |event: Event| event.target_unchecked_into::<HtmlSelectElement>().value();
     let onchange = fields.on(set_workload).reform(chosen);
-    let select = html! { <select {onchange}>{ for WorkloadKind::ALL.iter().map(option) }</select> };
+    let select = html! { <select {onchange}>{ for Workload::ALL.iter().map(option) }</select> };
     Html::from_iter([
         line("page-course-title", &spec.title, &fields.on(|it, text| it.title = text)),
         labelled("page-assignment-workload", select),
