@@ -73,7 +73,7 @@ enum Period {
     LatestRequest,
 }
 
-/// With [`Shown`], see `faultline_script::Declarations`.
+/// What conditions can ask about a protocol.
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 struct Conditions {
@@ -115,17 +115,14 @@ enum Request {
 
 pub(crate) fn write(ids: &[String], here: &Path, write: impl Fn(&str, String)) {
     let (mut vocabularies, mut examples) = (Vec::new(), examples(here));
-    let mut declarations = Vec::new();
     for id in ids {
         let file = here.join("../protocols/src").join(id).join("script.toml");
         let vocabulary: Vocabulary =
             toml::from_str(&read(&file)).unwrap_or_else(|error| panic!("{file:?}: {error}"));
         vocabularies.push(source(id, &vocabulary));
-        declarations.push(format!("({id:?}, {})", declarations_source(&vocabulary)));
         examples.push((id.clone(), vocabulary.example));
     }
     write("vocabularies.rs", format!("&[{}]", vocabularies.join(",\n")));
-    write("declarations.rs", format!("&[{}]", declarations.join(",\n")));
     write("script_examples.rs", format!("&{examples:?}"));
 }
 
@@ -159,13 +156,14 @@ fn source(id: &str, vocabulary: &Vocabulary) -> String {
          when_silent: {when_silent:?}, has_logs: {has_logs}, \
          has_partners: {has_partners}, states: &{states:?}, \
          highest_term: {highest_term:?}, ballots: {ballots}, defaults: {}, without_groups: {}, \
-         requests: {}, messages: {}, phrases: {}, counts: {} }}",
+         requests: {}, messages: {}, phrases: {}, counts: {}, {} }}",
         pairs(&vocabulary.defaults, u64::to_string),
         pairs(&vocabulary.without_groups, u64::to_string),
         pairs(&vocabulary.requests, request),
         pairs(&vocabulary.messages, |kinds| format!("&{kinds:?}")),
         pairs(&vocabulary.phrases, |meaning| format!("{meaning:?}")),
         pairs(&vocabulary.counts, |noun| format!("{noun:?}")),
+        conditions_source(vocabulary),
     )
 }
 
@@ -203,7 +201,8 @@ fn phrasebook_source(phrasebook: &Phrasebook) -> String {
     )
 }
 
-fn declarations_source(vocabulary: &Vocabulary) -> String {
+/// The fields of a vocabulary that come from its conditions, shown names and phrasebook.
+fn conditions_source(vocabulary: &Vocabulary) -> String {
     let Vocabulary { conditions, shown, shared_ballots, phrasebook, when_not_picked, .. } =
         vocabulary;
     let phrases = phrasebook_source(phrasebook);
@@ -216,11 +215,11 @@ fn declarations_source(vocabulary: &Vocabulary) -> String {
     let texts = |table| pairs(table, |text: &String| format!("{text:?}"));
     let lists = |table| pairs(table, |list: &Vec<String>| format!("&{list:?}"));
     format!(
-        "Declarations {{ phrasebook: {phrases}, when_not_picked: {when_not_picked:?}, \
+        "phrasebook: {phrases}, when_not_picked: {when_not_picked:?}, \
          lasting_roles: &{lasting_roles:?}, role_field: {role_field:?}, \
          slot_quorum: {slot_quorum:?}, fields: {}, peer_fields: {}, answers: {}, \
          role_includes: {}, class_roles: {}, shown_roles: {}, shown_values: {}, \
-         shown_messages: {}, needs: {}, shared_ballots: {shared_ballots:?} }}",
+         shown_messages: {}, needs: {}, shared_ballots: {shared_ballots:?}",
         texts(&conditions.fields),
         texts(&conditions.peer_fields),
         texts(&conditions.answers),

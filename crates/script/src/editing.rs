@@ -1,8 +1,8 @@
 //! What an editor and the manual need: the words of a protocol, and the line for an action in the
 //! picture.
 
-use crate::base::declarations::Declarations;
 use crate::base::lab::Lab;
+use crate::base::vocabulary::Vocabulary;
 use crate::helping::forms;
 use crate::reading::cast::Cast;
 use crate::reading::patterns::{self, as_word};
@@ -27,12 +27,10 @@ pub struct Glossary {
     pub phrases: Vec<(&'static str, &'static str)>,
     /// The fields of its nodes, each with a description of its values.
     pub fields: Vec<(&'static str, String)>,
-    /// Its lines in the words of its field.
-    pub phrasebook: crate::Phrasebook,
     /// The roles that its first line takes, each with its names.
     pub roles: Vec<&'static str>,
-    /// What its conditions can ask.
-    pub declarations: Declarations,
+    /// All that its file `script.toml` declares.
+    pub vocabulary: &'static Vocabulary,
 }
 
 /// The words of the protocol of a script; `None` if its first line is wrong.
@@ -49,12 +47,10 @@ fn glossary_of(cast: &Cast<'_>) -> Glossary {
         (name, ids)
     };
     let first = |phrases: &'static str| phrases.split('|').next().unwrap_or(phrases);
-    let declarations = cast.declared();
-    let fields = declarations.fields.iter().chain(declarations.peer_fields);
+    let fields = vocabulary.fields.iter().chain(vocabulary.peer_fields);
     Glossary {
         fields: fields.map(|(id, forms)| (*id, values::described(forms))).collect(),
-        declarations,
-        phrasebook: declarations.phrasebook,
+        vocabulary,
         roles: match vocabulary.groups {
             [] => reading::role_line::roles(cast).iter().map(|role| role.names).collect(),
             groups => groups.to_vec(),

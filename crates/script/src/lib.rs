@@ -1,8 +1,7 @@
 //! Scripts: a run that is written as a few lines without times, played by the real protocol, and
 //! checked. The manual's page on scripts has the grammar.
 //!
-//! This crate **never** knows a protocol by its type or its name. Programs use it through
-//! `faultline_lab::script`, and none of its own paths is stable.
+//! This crate **never** knows a protocol by its type or its name.
 
 #![forbid(unsafe_code)]
 
@@ -20,7 +19,6 @@ mod view_line;
 mod timed_lines;
 
 pub use advice::{play, play_plainly};
-pub use base::declarations::Declarations;
 pub use base::fact::Fact;
 pub use base::lab::{Lab, ProtocolFacts};
 pub use base::limits::{BYTES_MAX, LINES_MAX, NODES_MAX, WORK_MAX};
@@ -38,7 +36,7 @@ pub use reading::amounts;
 pub use reading::origin::origin_in;
 pub use reading::outline::{Continuation, LineKind, OutlineLine};
 pub use reading::outline::{continuation, first_line, outline, title};
-pub use reading::recognition::{is_script, is_script_in, protocol_name};
+pub use reading::recognition::{is_script, protocol_name};
 pub use reading::recognition_in_mail::is_in_mail;
 pub use reading::solutions::with_setting;
 pub use reading::substance::{Asked, Substance, substance};

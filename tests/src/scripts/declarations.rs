@@ -116,7 +116,7 @@ fn every_field_and_value_of_random_runs_is_declared() {
         let Some((about, _)) = protocols().find(|(it, _)| it.id == story.protocol) else {
             continue;
         };
-        let declared = glossary(about).declarations;
+        let declared = glossary(about).vocabulary;
         for seed in 0..2 {
             let run =
                 HeadlessRun::of(&chaos::chaos(&story, seed, UNTIL).expect(&id), UNTIL).expect(&id);
@@ -177,7 +177,7 @@ fn every_message_and_value_can_be_written_as_it_is_shown() {
             let mut parts = [["message:", kind.id], ["field:", &name]].into_iter();
             assert!(parts.any(|it| hidden.contains(&it.concat())), "{}: {shown}", about.id);
         }
-        let declared = glossary(about).declarations;
+        let declared = glossary(about).vocabulary;
         for (field, forms) in declared.fields.iter().chain(declared.peer_fields) {
             let is_word =
                 |form: &&str| form.bytes().all(|it| it.is_ascii_lowercase() || it == b'-');
@@ -192,7 +192,7 @@ fn every_message_and_value_can_be_written_as_it_is_shown() {
 #[test]
 fn declarations_name_only_roles_answers_and_messages_that_exist() {
     for (about, _) in protocols() {
-        let declared = glossary(about).declarations;
+        let declared = glossary(about).vocabulary;
         let lists = declared.role_includes.iter().chain(declared.class_roles);
         let mut roles = Vec::from_iter(lists.flat_map(|(_, roles)| *roles));
         roles.extend(declared.lasting_roles);

@@ -94,7 +94,7 @@ fn other_settings(needs: &str) -> Vec<String> {
 fn whatever_is_declared_not_to_matter_changes_no_run_with_faults() {
     let mut wrong = Vec::new();
     for (about, knobs) in protocols() {
-        for (id, needs) in script::glossary(about.id).expect(about.id).declarations.needs {
+        for (id, needs) in script::glossary(about.id).expect(about.id).vocabulary.needs {
             let &Knob { unit, min, default, .. } = knobs.iter().find(|it| it.id == *id).expect(id);
             let value = match unit {
                 Unit::Switch => 1 - default,

@@ -26,7 +26,7 @@ fn spellings(form: &str, first: &str, other: &str) -> Vec<String> {
 fn every_form_is_read_and_recognised() {
     for (about, _) in protocols() {
         let start = [example(about.id).lines().next().expect("it has a first line"), "\n"].concat();
-        let phrasebook = script::glossary(&start).expect(about.id).phrasebook;
+        let phrasebook = script::glossary(&start).expect(about.id).vocabulary.phrasebook;
         let name = |node| script::line_for(&start, &Input::Crash { node: NodeId(node) });
         let [first, actor] = [0, 1].map(|node| name(node).expect(about.id).replace("crash ", ""));
         let lines = |forms: &[(&str, &str)], before: &str| {
@@ -53,7 +53,7 @@ fn every_form_is_read_and_recognised() {
 #[test]
 fn a_phrasebook_names_only_roles_messages_and_knobs_that_exist() {
     for (about, knobs) in protocols() {
-        let phrasebook = script::glossary(example(about.id)).expect(about.id).phrasebook;
+        let phrasebook = script::glossary(example(about.id)).expect(about.id).vocabulary.phrasebook;
         for (_, role) in phrasebook.asked {
             assert!(about.roles.iter().any(|it| it.id == *role), "{}: {role}", about.id);
         }

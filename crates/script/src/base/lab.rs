@@ -1,6 +1,5 @@
 //! What a script needs of the lab, which knows the protocols and reads scenarios.
 
-use super::declarations::Declarations;
 use super::vocabulary::Vocabulary;
 use faultline_kernel::{Knob, ProtocolInfo, Span};
 use faultline_sim::{ErasedValue, Input, Run, ScheduledInput};
@@ -17,11 +16,6 @@ pub trait Lab {
     /// If there is none, or it is not loaded.
     fn protocol(&self, name: &str) -> Result<ProtocolFacts, String>;
 
-    /// What conditions can ask about the protocol with this id.
-    fn declarations(&self, _protocol: &str) -> Declarations {
-        Declarations::default()
-    }
-
     /// The id and the value of a knob that is set with these words.
     ///
     /// # Errors
@@ -29,19 +23,13 @@ pub trait Lab {
     fn knob(&self, protocol: &str, name: &str, value: &str) -> Result<(String, u64), String>;
 
     /// The names of a knob's values, if they have any.
-    fn choices(&self, _protocol: &str, _knob: &str) -> Vec<String> {
-        Vec::new()
-    }
+    fn choices(&self, protocol: &str, knob: &str) -> Vec<String>;
 
     /// Whether a knob holds the number of a node, or 0 for none.
-    fn holds_node(&self, _protocol: &str, _knob: &str) -> bool {
-        false
-    }
+    fn holds_node(&self, protocol: &str, knob: &str) -> bool;
 
     /// The ids of the labels in the pictures of a protocol.
-    fn labels(&self, _protocol: &str) -> Vec<&'static str> {
-        Vec::new()
-    }
+    fn labels(&self, protocol: &str) -> Vec<&'static str>;
 
     /// How many nodes there are with these values of all knobs.
     ///
@@ -70,49 +58,35 @@ pub trait Lab {
     ///
     /// # Errors
     /// Why no script can start from it.
-    fn origin(&self, _written: &str) -> Result<Value, String> {
-        Err("there is no scenario to start from".to_owned())
-    }
+    fn origin(&self, written: &str) -> Result<Value, String>;
 
     /// The names that `from` takes for the playgrounds.
-    fn playgrounds(&self) -> Vec<String> {
-        Vec::new()
-    }
+    fn playgrounds(&self) -> Vec<String>;
 
     /// Reads one of the inputs of a scenario.
     ///
     /// # Errors
     /// What is wrong with it.
-    fn read_input(&self, input: &Value) -> Result<ScheduledInput<Value>, String> {
-        serde_json::from_value(input.clone()).map_err(|error| error.to_string())
-    }
+    fn read_input(&self, input: &Value) -> Result<ScheduledInput<Value>, String>;
 
     /// A scenario whose number of nodes was changed, without its story and all that is about nodes
     /// which it no longer has.
     ///
     /// # Errors
     /// What is wrong with it.
-    fn resized(&self, scenario: Value) -> Result<Value, String> {
-        Ok(scenario)
-    }
+    fn resized(&self, scenario: Value) -> Result<Value, String>;
 
     /// What the pictures of a scenario call each node, in the reader's language and in English.
-    fn shown_names(&self, _scenario: &Value) -> Vec<[String; 2]> {
-        Vec::new()
-    }
+    fn shown_names(&self, scenario: &Value) -> Vec<[String; 2]>;
 
     /// Checks something that a step points at, in a run of so many nodes.
     ///
     /// # Errors
     /// What is wrong with it.
-    fn check_target(&self, _target: &str, _members: usize) -> Result<(), String> {
-        Ok(())
-    }
+    fn check_target(&self, target: &str, members: usize) -> Result<(), String>;
 
     /// The kind by which a task allows an input.
-    fn input_kind(&self, _input: &Input<Value>) -> Option<&'static str> {
-        None
-    }
+    fn input_kind(&self, input: &Input<Value>) -> Option<&'static str>;
 
     /// Examples of the protocol's requests, if this one has none of their forms.
     fn examples_instead(&self, protocol: &str, request: &Value) -> Option<Vec<Value>>;
@@ -121,9 +95,7 @@ pub trait Lab {
     fn span(&self, text: &str) -> Option<Span>;
 
     /// Whether nothing is missing at the end of a link. Its protocol need not be loaded.
-    fn is_whole_link(&self, _link: &str) -> bool {
-        true
-    }
+    fn is_whole_link(&self, link: &str) -> bool;
 
     /// These names as a list for an error, with the nearest to the wanted one first.
     fn nearest_first(&self, wanted: &str, known: &[&str]) -> String;

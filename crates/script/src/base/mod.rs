@@ -1,6 +1,5 @@
 //! What reading and playing share.
 
-pub(crate) mod declarations;
 pub(crate) mod fact;
 pub(crate) mod lab;
 pub(crate) mod limits;

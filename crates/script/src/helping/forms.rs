@@ -112,7 +112,7 @@ fn actions(cast: &Cast<'_>) -> Vec<String> {
 
 /// What a node can do in the words of the protocol.
 pub(super) fn own_actions(cast: &Cast<'_>) -> Vec<String> {
-    let mut all = Vec::from_iter(of_phrasebook(cast.declared().phrasebook.actions));
+    let mut all = Vec::from_iter(of_phrasebook(cast.vocabulary.phrasebook.actions));
     all.extend(phrases(cast, "NODE "));
     for (pattern, _) in cast.vocabulary.requests {
         let request = patterns::shown(pattern);
@@ -144,7 +144,7 @@ fn phrases(cast: &Cast<'_>, start: &str) -> Vec<String> {
 pub(super) fn states(cast: &Cast<'_>) -> Vec<String> {
     let own = cast.vocabulary.states.iter().map(|pattern| patterns::shown(pattern));
     let own = own.map(|form| form.replace(" …", ""));
-    own.chain(of_phrasebook(cast.declared().phrasebook.states)).chain(owned(CLOCKS)).collect()
+    own.chain(of_phrasebook(cast.vocabulary.phrasebook.states)).chain(owned(CLOCKS)).collect()
 }
 
 fn conditions(cast: &Cast<'_>) -> Vec<String> {
@@ -164,8 +164,8 @@ fn conditions(cast: &Cast<'_>) -> Vec<String> {
 
 /// What a condition can say about a node.
 pub(super) fn node_tests(cast: &Cast<'_>) -> Vec<String> {
-    let declared = cast.declared();
-    let phrasebook = cast.declared().phrasebook;
+    let vocabulary = cast.vocabulary;
+    let phrasebook = vocabulary.phrasebook;
     let mut all = Vec::from_iter(of_phrasebook(phrasebook.conditions));
     all.extend(phrases(cast, "expect NODE "));
     all.extend(data_field(cast).map(|_| "has TEXT=N".to_owned()));
@@ -173,7 +173,7 @@ pub(super) fn node_tests(cast: &Cast<'_>) -> Vec<String> {
     all.extend(owned("is down|is up|is paused"));
     all.extend(cast.vocabulary.has_logs.then(|| "has log N".to_owned()));
     for (fields, ending) in
-        [(declared.fields, ""), (phrasebook.fields, ""), (declared.peer_fields, " for NODE")]
+        [(vocabulary.fields, ""), (phrasebook.fields, ""), (vocabulary.peer_fields, " for NODE")]
     {
         for (id, forms) in fields {
             let (name, values) = (id.replace('-', " "), forms.split(" or ").map(value_form));
@@ -191,7 +191,7 @@ pub(super) fn claims(cast: &Cast<'_>) -> Vec<String> {
     if vocabulary.has_logs {
         all.extend(owned("TEXT=N is committed|TEXT=N is not committed|index N is committed"));
     }
-    if vocabulary.ballots.is_some() || cast.declared().slot_quorum.is_some() {
+    if vocabulary.ballots.is_some() || cast.vocabulary.slot_quorum.is_some() {
         all.extend(owned("TEXT is chosen|TEXT is not chosen|nothing is chosen"));
     }
     all.extend(about.answers.iter().map(|answer| ["the answer is ", answer.id].concat()));

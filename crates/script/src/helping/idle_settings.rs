@@ -3,9 +3,9 @@
 //! What a knob needs is in the table `needs` of its protocol. That it only sets a timer which
 //! stands still is found by playing the script without it.
 
-use crate::base::declarations::look_up;
 use crate::base::limits::WAIT_MAX;
 use crate::base::report::{Remark, RemarkKind};
+use crate::base::vocabulary::look_up;
 use crate::playing::{self, Outcome};
 use crate::reading::cast::Cast;
 use crate::reading::statement::{Statement, StoryLine};
@@ -81,7 +81,7 @@ impl Played<'_> {
     /// The first need of a knob that the script does not meet, with the line that would.
     fn unmet_need(&self, knob: &Knob) -> Option<String> {
         let cast = &self.script.cast;
-        look_up(cast.declared().needs, knob.id)?.split("; ").find_map(|need| match need {
+        look_up(cast.vocabulary.needs, knob.id)?.split("; ").find_map(|need| match need {
             SLOW_DISK => (!self.has_slow_disk()).then(|| {
                 "writes to disk take no time; add “set disk = 50ms” below this line".to_owned()
             }),

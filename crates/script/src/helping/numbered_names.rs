@@ -13,7 +13,7 @@ struct Numbered<'a> {
 
 /// The warning for the first line, if it needs one.
 pub(crate) fn warning(cast: &Cast<'_>) -> Option<String> {
-    let phrasebook = cast.declared().phrasebook;
+    let phrasebook = cast.vocabulary.phrasebook;
     let [field, advice] =
         phrasebook.rank.or(phrasebook.position).filter(|_| cast.origin.is_none())?;
     let mut run = cast.lab.start(&cast.bare_scenario()).ok()?;

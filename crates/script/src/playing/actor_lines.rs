@@ -4,8 +4,8 @@ use super::actions::{has_timer, inputs_of};
 use super::judging::{self, Tense};
 use super::stage::{PAUSE, Stage};
 use super::traffic::Traffic;
-use crate::base::declarations::look_up;
 use crate::base::report::Remark;
+use crate::base::vocabulary::look_up;
 use crate::reading::conditions::Condition;
 use crate::reading::statement::{Action, ActorLine};
 use faultline_kernel::{NodeId, Span, Time};
@@ -86,7 +86,7 @@ pub(super) fn inputs(
 pub(super) fn check_outcome(stage: &mut Stage<'_>, line: &ActorLine) -> Result<(), String> {
     if let Some(&(node, partner)) = stage.world().given_partners().first() {
         let (node, partner) = (stage.cast.name(node), stage.cast.name(partner));
-        let reason = stage.cast.declared().when_not_picked.map(|it| ["; ", it].concat());
+        let reason = stage.cast.vocabulary.when_not_picked.map(|it| ["; ", it].concat());
         return Err(format!("{node} does not pick {partner} here{}", reason.unwrap_or_default()));
     }
     check(stage, &line.after, "this does not happen here")
@@ -103,7 +103,7 @@ fn check(stage: &mut Stage<'_>, conditions: &[Condition], refusal: &str) -> Resu
 
 /// The node in a role. Of several, it is the one with the highest term or view.
 fn node_in_role(stage: &Stage<'_>, role: &str) -> Result<NodeId, String> {
-    let included = look_up(stage.cast.declared().role_includes, role).unwrap_or_default();
+    let included = look_up(stage.cast.vocabulary.role_includes, role).unwrap_or_default();
     let shows_it = |node: NodeId| {
         let shown = stage.role(&stage.world().node_view(node));
         shown == role || included.contains(&shown)

@@ -69,7 +69,7 @@ impl Ballots {
         if has_point != ballot.is_dotted() || (has_point && self.highest_at_start > 0) {
             return Err("write either all ballots with a point, or none".to_owned());
         }
-        let sharing = cast.declared().shared_ballots;
+        let sharing = cast.vocabulary.shared_ballots;
         if self.has_started(node, written) || sharing.is_some_and(|knob| cast.value_of(knob) > 0) {
             return Ok(());
         }

@@ -36,7 +36,7 @@ impl LogHistory {
         let open = (first..indexes.end).find(|index| !is_committed(*index)).unwrap_or(indexes.end);
         self.open_from[node.index()] = open;
         // Open entries matter only where a quorum of votes chooses them.
-        let has_votes = open < indexes.end && cast.declared().slot_quorum.is_some();
+        let has_votes = open < indexes.end && cast.vocabulary.slot_quorum.is_some();
         for index in first..if has_votes { indexes.end } else { open } {
             if let Some(entry) = world.log_entry(node, index) {
                 self.note(node, index, entry);

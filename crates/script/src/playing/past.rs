@@ -92,7 +92,7 @@ impl Past {
             }
             NodeTest::Data(DataTest::Qualified(qualifier, test)) => {
                 if *qualifier == Qualifier::LatestRequest {
-                    self.request_field = cast.declared().phrasebook.request;
+                    self.request_field = cast.vocabulary.phrasebook.request;
                     self.notes_messages = true;
                 }
                 self.prepare(cast, test, is_past || *qualifier == Qualifier::Ever);

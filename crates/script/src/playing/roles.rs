@@ -1,7 +1,7 @@
 //! Which roles a node has. Its picture shows only the one that matters most at the moment.
 
 use super::stage::Stage;
-use crate::base::declarations::look_up;
+use crate::base::vocabulary::look_up;
 use faultline_kernel::{NodeId, RoleKind, RoleShape};
 use faultline_sim::Condition as Health;
 
@@ -15,16 +15,16 @@ impl Stage<'_> {
 
     /// Whether a node has a role, whatever it shows.
     pub(super) fn has_role(&self, node: NodeId, wanted: &str) -> bool {
-        let (world, declared) = (self.world(), self.cast.declared());
+        let (world, vocabulary) = (self.world(), self.cast.vocabulary);
         let lists =
             |table, key, id| look_up::<&[&str]>(table, key).is_some_and(|it| it.contains(&id));
-        if world.condition(node) == Health::Down && !declared.lasting_roles.contains(&wanted) {
+        if world.condition(node) == Health::Down && !vocabulary.lasting_roles.contains(&wanted) {
             return false;
         }
         let roles = Vec::from_iter(self.roles(node).map(|role| role.id));
         roles.contains(&wanted)
-            || lists(declared.role_includes, wanted, roles[0])
-            || lists(declared.class_roles, world.members()[node.index()].class, wanted)
+            || lists(vocabulary.role_includes, wanted, roles[0])
+            || lists(vocabulary.class_roles, world.members()[node.index()].class, wanted)
     }
 
     /// The leader of the highest term. One that is paused is meant only if none is running.

@@ -10,7 +10,6 @@ use super::patterns::as_word;
 use super::statement::{Action, ActorLine, Statement};
 use super::words::{self, Word, Words};
 use super::{actions, starting_states};
-use crate::base::phrasebook::Phrasebook;
 use crate::base::vocabulary::Vocabulary;
 
 type Read = Option<Result<Statement, String>>;
@@ -37,7 +36,8 @@ pub(super) fn read(cast: &Cast<'_>, line: &SourceLine) -> Read {
 }
 
 /// Whether words begin with a verb of the protocol, in any of its forms.
-pub(super) fn has_verb(vocabulary: &Vocabulary, phrasebook: &Phrasebook, words: Words<'_>) -> bool {
+pub(super) fn has_verb(vocabulary: &Vocabulary, words: Words<'_>) -> bool {
+    let phrasebook = &vocabulary.phrasebook;
     let mut forms = phrasebook.actions.iter().chain(phrasebook.states);
     words.0.first().is_some_and(|word| {
         request_verb(vocabulary, word).is_some()
@@ -66,7 +66,7 @@ fn read_without_actor(cast: &Cast<'_>, mut words: Words<'_>) -> Read {
     }
     let verb = request_verb(cast.vocabulary, words.0.first()?)?;
     let request = in_general_words(cast, words)?;
-    let Some((_, role)) = cast.declared().phrasebook.asked.iter().find(|it| it.0 == verb) else {
+    let Some((_, role)) = cast.vocabulary.phrasebook.asked.iter().find(|it| it.0 == verb) else {
         return has_client.then(|| read_steps(cast, &[request]));
     };
     let read = read_steps(cast, &[[&request, " at ", &as_word(&cast.names[0])].concat()]);
@@ -88,7 +88,7 @@ fn in_general_words(cast: &Cast<'_>, mut words: Words<'_>) -> Option<String> {
 
 /// Reads an action of the phrasebook.
 fn read_action(cast: &Cast<'_>, subject: Words<'_>, words: Words<'_>) -> Read {
-    let mut actions = cast.declared().phrasebook.actions.iter();
+    let mut actions = cast.vocabulary.phrasebook.actions.iter();
     let (slots, meaning) =
         actions.find_map(|(form, meaning)| Some((forms::read_all(cast, form, words)?, meaning)))?;
     let mut named = cast.only_nodes(subject).ok()?;

@@ -4,7 +4,6 @@ use super::amounts;
 use super::origin::Origin;
 use super::ranges::{Range, numbered};
 use super::words::{Word, Words};
-use crate::base::declarations::Declarations;
 use crate::base::lab::{Lab, ProtocolFacts};
 use crate::base::phrasebook::Role;
 use crate::base::vocabulary::Vocabulary;
@@ -47,10 +46,6 @@ pub(crate) enum Who {
 impl Cast<'_> {
     pub(crate) fn about(&self) -> &'static ProtocolInfo {
         self.facts.about
-    }
-
-    pub(crate) fn declared(&self) -> Declarations {
-        self.lab.declarations(self.about().id)
     }
 
     pub(crate) fn nodes(&self) -> impl Iterator<Item = NodeId> + use<> {

@@ -96,7 +96,7 @@ fn read_fixed(cast: &Cast<'_>, mut words: Words<'_>) -> Result<Option<(Claim, bo
         let is_denied = words.take_end(&["is not ", word, "|are not ", word].concat());
         (is_denied || words.take_end(&["is ", word, "|are ", word].concat())).then_some(!is_denied)
     };
-    let has_slots = cast.declared().slot_quorum.is_some();
+    let has_slots = cast.vocabulary.slot_quorum.is_some();
     let committed = vocabulary.has_logs.then(|| ends_in("committed")).flatten();
     let chosen = (has_slots || vocabulary.ballots.is_some()).then(|| ends_in("chosen")).flatten();
     let violated = ends_in("violated");
@@ -133,7 +133,7 @@ fn read_fixed(cast: &Cast<'_>, mut words: Words<'_>) -> Result<Option<(Claim, bo
 fn read_at_index(cast: &Cast<'_>, words: Words<'_>) -> Option<(Claim, bool)> {
     let (mut subject, mut rest) = words.split_at("is").filter(|_| cast.vocabulary.has_logs)?;
     let is_wanted = !rest.take("not");
-    let is_vote_enough = cast.declared().slot_quorum.is_some() && rest.take("chosen|decided");
+    let is_vote_enough = cast.vocabulary.slot_quorum.is_some() && rest.take("chosen|decided");
     (is_vote_enough || rest.take("committed")).then_some(())?;
     let (index, command) = match subject.take("index|slot|entry") {
         true => (subject.take_number()?, None),

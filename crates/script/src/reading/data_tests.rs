@@ -104,9 +104,9 @@ pub(super) fn read_general(
 
 /// The field whose values are like `x=1`.
 pub(crate) fn data_field(cast: &Cast<'_>) -> Option<&'static str> {
-    let mut fields = cast.declared().fields.iter();
+    let mut fields = cast.vocabulary.fields.iter();
     let usual = fields.find(|(_, forms)| *forms == "{variables}").map(|(id, _)| *id);
-    cast.declared().phrasebook.data.or(usual)
+    cast.vocabulary.phrasebook.data.or(usual)
 }
 
 /// Reads `x=1` or `x`.
@@ -158,13 +158,13 @@ fn read_field(cast: &Cast<'_>, words: Words<'_>) -> Option<NodeTest> {
         None => (words, Vec::new()),
     };
     let (first, mut rest) = words.0.split_first().map(|(first, rest)| (first, Words(rest)))?;
-    if let Some((id, forms)) = cast.declared().phrasebook.fields.iter().find(|it| first.is(it.0)) {
+    if let Some((id, forms)) = cast.vocabulary.phrasebook.fields.iter().find(|it| first.is(it.0)) {
         let test =
             (!rest.is_empty()).then(|| node_tests::check_value(cast, id, forms, of, rest))?;
         return Some(test.map_or_else(NodeTest::Senseless, NodeTest::Field));
     }
     let number = if first.is("no") { 0 } else { first.number()? };
-    let (ids, written) = (cast.declared().field_ids(), rest.text());
+    let (ids, written) = (cast.vocabulary.field_ids(), rest.text());
     let plural = || ids.iter().position(|id| id.strip_suffix('s') == Some(&written));
     let index = cast.take_one_of(&mut rest, &ids).filter(|_| rest.is_empty()).or_else(plural)?;
     let value = [Word::plain(number.to_string())];

@@ -263,7 +263,7 @@ pub(super) fn read_setting(
     let text = words.written().replacen(" to ", "=", 1);
     let parts = text.split_once('=').or(split_value(&text).filter(|_| !has_knob(cast, &text)));
     let (name, value) = parts.unwrap_or((&text, "1"));
-    let mut other_names = cast.declared().phrasebook.settings.iter();
+    let mut other_names = cast.vocabulary.phrasebook.settings.iter();
     let name = other_names.find(|(other, _)| is_same_name(other, name)).map_or(name, |it| it.1);
     let knob = cast.lab.knob(cast.about().id, name, value);
     let is_knob = knob.as_ref().is_ok_and(|(id, _)| has_knob(cast, id));

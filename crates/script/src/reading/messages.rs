@@ -2,8 +2,8 @@
 
 use super::cast::{Cast, Who};
 use super::words::{Gap, Words};
-use crate::base::declarations::look_up;
 use crate::base::limits::{LABELS_MAX, TRAVEL_MAX};
+use crate::base::vocabulary::look_up;
 use crate::base::wording::is_shown_as;
 use faultline_kernel::Span;
 
@@ -102,7 +102,7 @@ pub(crate) fn names(cast: &Cast<'_>) -> Vec<&'static str> {
 /// The kinds that one of these names stands for.
 pub(crate) fn kinds_of(cast: &Cast<'_>, name: &str) -> Vec<u8> {
     let declared = cast.vocabulary.messages.iter().find(|(known, _)| *known == name);
-    let includes = look_up(cast.declared().phrasebook.message_includes, name);
+    let includes = look_up(cast.vocabulary.phrasebook.message_includes, name);
     let includes = includes.filter(|_| cast.has_actor_lines).unwrap_or_default();
     let is_meant = |id: &str| {
         declared.map_or(id == name, |(_, ids)| ids.contains(&id)) || includes.contains(&id)
@@ -187,7 +187,7 @@ pub(super) fn take_name(cast: &Cast<'_>, words: &mut Words<'_>) -> Option<Named>
 
 /// Reads the longest name that pictures show for messages.
 fn take_shown_name(cast: &Cast<'_>, words: &mut Words<'_>) -> Option<Named> {
-    let shown = cast.declared().shown_messages;
+    let shown = cast.vocabulary.shown_messages;
     let longest = shown.iter().map(|(name, _)| name.split(' ').count()).max()?;
     let (length, (name, ids)) = (1..=words.0.len().min(longest)).rev().find_map(|length| {
         let written = Words(&words.0[..length]).text();

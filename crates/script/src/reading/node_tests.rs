@@ -5,7 +5,7 @@ use super::data_tests::{self, DataTest, Qualifier};
 use super::phrases;
 use super::values::{self, Wanted};
 use super::words::{Word, Words};
-use crate::base::declarations::look_up;
+use crate::base::vocabulary::look_up;
 use crate::base::wording::{is_shown_as, quoted};
 use faultline_sim::Condition as Health;
 
@@ -171,7 +171,7 @@ fn shown_role(cast: &Cast<'_>, mut words: Words<'_>) -> Option<NodeTest> {
         Some(rest) => has && is_shown_as(&words.text(), rest),
         None => (!has || name.starts_with("no ")) && is_shown_as(&words.text(), name),
     };
-    let (_, id) = cast.declared().shown_roles.iter().find(|(name, _)| is_meant(name))?;
+    let (_, id) = cast.vocabulary.shown_roles.iter().find(|(name, _)| is_meant(name))?;
     let index = role_ids(cast).iter().position(|known| known == id)?;
     u8::try_from(index).ok().map(NodeTest::Role)
 }
@@ -229,7 +229,7 @@ fn read_field(cast: &Cast<'_>, words: Words<'_>) -> Result<NodeTest, String> {
         let mut rest = Words(&spaced);
         cast.take_one_of(&mut rest, fields).inspect(|_| words = rest)
     });
-    let unknown = || cast.unknown("field", words.first_text(), &cast.declared().field_ids());
+    let unknown = || cast.unknown("field", words.first_text(), &cast.vocabulary.field_ids());
     let id = fields[field.ok_or_else(unknown)?];
     let (value, of) = match words.split_at("for") {
         Some((value, of)) => (value, cast.only_nodes(of)?),
@@ -248,15 +248,15 @@ pub(super) fn check_field(
     of: Vec<Who>,
     value: Words<'_>,
 ) -> Result<FieldTest, String> {
-    let declared = cast.declared();
-    let forms = match (look_up(declared.fields, id), look_up(declared.peer_fields, id)) {
+    let vocabulary = cast.vocabulary;
+    let forms = match (look_up(vocabulary.fields, id), look_up(vocabulary.peer_fields, id)) {
         (_, Some(forms)) => forms,
         (Some(forms), None) if of.is_empty() => forms,
         (Some(_), None) => {
             return Err(format!("{id} is not about another node, so leave out “for”"));
         }
         (None, None) => {
-            let known = cast.lab.nearest_first(id, &declared.field_ids());
+            let known = cast.lab.nearest_first(id, &vocabulary.field_ids());
             return Err(format!("only messages have the field {id}; nodes have {known}"));
         }
     };

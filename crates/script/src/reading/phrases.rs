@@ -7,12 +7,12 @@ use super::forms::{self, Slots};
 use super::node_tests::{self, NodeTest};
 use super::values::{ListTest, Wanted};
 use super::words::{self, Words};
-use crate::base::declarations::look_up;
 use crate::base::phrasebook::Period;
+use crate::base::vocabulary::look_up;
 
 /// Reads words without a denial; `None` if they are no phrase of the protocol.
 pub(super) fn read(cast: &Cast<'_>, words: Words<'_>, is_denied: bool) -> Option<NodeTest> {
-    let phrasebook = cast.declared().phrasebook;
+    let phrasebook = cast.vocabulary.phrasebook;
     let tests = phrasebook.conditions.iter().filter_map(|(form, meaning)| {
         let slots = forms::read_all(cast, form, words)?;
         let test = Phrase { cast, slots, is_denied }.test(meaning)?;

@@ -10,8 +10,7 @@ use super::words::{self, Word, Words};
 use super::{actions, actor_lines, clocks, first_line, messages, role_words, story_lines};
 use super::{origin, timing, wrapping};
 use crate::base::limits::BYTES_MAX;
-use crate::base::phrasebook::Phrasebook;
-use crate::base::vocabulary::{GENERAL, Vocabulary};
+use crate::base::vocabulary::Vocabulary;
 
 /// How many lines are looked at.
 const LINES_READ: usize = 40;
@@ -19,7 +18,7 @@ const LINES_READ: usize = 40;
 const UNKNOWN_LINES_MAX: usize = 3;
 
 /// Finds the words of the protocol with this id or alias.
-pub(super) type FindVocabulary<'a> = &'a dyn Fn(&str) -> Option<(&'static Vocabulary, Phrasebook)>;
+pub(super) type FindVocabulary<'a> = &'a dyn Fn(&str) -> Option<&'static Vocabulary>;
 
 /// What a line after the first looks like.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -39,7 +38,6 @@ enum Form {
 pub(super) struct Opening<'a> {
     line: &'a SourceLine,
     vocabulary: Option<&'static Vocabulary>,
-    phrasebook: Phrasebook,
     /// The words after the protocol.
     names: Vec<Word>,
 }
@@ -57,13 +55,7 @@ pub fn protocol_name(text: &str, is_protocol: &dyn Fn(&str) -> bool) -> Option<S
 
 /// Whether a text is meant as a script, be it a wrong one.
 #[must_use]
-pub fn is_script(text: &str, is_protocol: &dyn Fn(&str) -> bool) -> bool {
-    is_script_in(text, &|name| is_protocol(name).then(|| (&GENERAL, Phrasebook::default())))
-}
-
-/// Whether a text is meant as a script, judging also by the words of its protocol.
-#[must_use]
-pub fn is_script_in(text: &str, find: FindVocabulary<'_>) -> bool {
+pub fn is_script(text: &str, find: FindVocabulary<'_>) -> bool {
     let lines = Vec::from_iter(lines::all(text).take(LINES_READ));
     if let Some(is_script) = starts_from_scenario(&lines, find) {
         return is_script;
@@ -153,9 +145,8 @@ impl<'a> Opening<'a> {
     pub(super) fn of(line: &'a SourceLine, find: FindVocabulary<'_>) -> Self {
         let words = first_line::split(line).unwrap_or_default();
         let mut words = Words(&words);
-        let (vocabulary, phrasebook) = words.take_name(find).unzip();
-        let phrasebook = phrasebook.unwrap_or_default();
-        Self { line, vocabulary, phrasebook, names: ranges::expanded(words.0) }
+        let vocabulary = words.take_name(find);
+        Self { line, vocabulary, names: ranges::expanded(words.0) }
     }
 
     /// Whether it has a protocol, and after that at most nodes.
@@ -229,8 +220,7 @@ impl<'a> Opening<'a> {
     fn is_actor_line(&self, words: Words<'_>) -> bool {
         let Some(vocabulary) = self.vocabulary else { return false };
         let is_verb = |word: &Word| word.is("sends") || word.is("receives");
-        let has_verb =
-            |index| actor_lines::has_verb(vocabulary, &self.phrasebook, Words(&words.0[index..]));
+        let has_verb = |index| actor_lines::has_verb(vocabulary, Words(&words.0[index..]));
         let has_actor = self.begins_with_node(words) || { words }.take("the|both|a client|client");
         let is_request = words.split_at("at").is_some_and(|(_, node)| self.begins_with_node(node));
         !self.names.iter().any(is_verb)
@@ -244,7 +234,7 @@ impl<'a> Opening<'a> {
         if words.split_at(":").is_some() {
             let has_states = self
                 .vocabulary
-                .is_some_and(|it| !it.states.is_empty() || !self.phrasebook.states.is_empty());
+                .is_some_and(|it| !it.states.is_empty() || !it.phrasebook.states.is_empty());
             return (has_states || clocks::has_offset(words)) && self.begins_with_node(words);
         }
         let is_request = match self.vocabulary {

@@ -77,7 +77,7 @@ pub(super) fn classes(cast: &Cast<'_>) -> Option<Vec<&'static str>> {
 
 /// The roles of the phrasebook, and then each class of the usual nodes under its own name.
 pub(crate) fn roles(cast: &Cast<'_>) -> Vec<Role> {
-    let mut roles = cast.declared().phrasebook.roles.to_vec();
+    let mut roles = cast.vocabulary.phrasebook.roles.to_vec();
     for class in classes(cast).unwrap_or_default() {
         if !roles.iter().any(|role| role.names.split('|').any(|it| is_same_name(it, class))) {
             roles.push(Role { names: class, class, is_single: false, defaults: &[] });

@@ -126,7 +126,7 @@ fn usual_nodes(cast: &Cast<'_>) -> Vec<String> {
         let name = initial.to_ascii_uppercase() + &rest.replace('-', "");
         match (all.iter().filter(|it| *it == class).count(), classes.len()) {
             // Numbers in names would be taken for those that rank the nodes.
-            (count, 1) if cast.declared().phrasebook.rank.is_some() => count.to_string(),
+            (count, 1) if cast.vocabulary.phrasebook.rank.is_some() => count.to_string(),
             (count, 1) => format!("{name}1-{name}{count}"),
             (1, _) => format!("{class} {name}"),
             (count, _) => format!("{class}s {name}1-{name}{count}"),

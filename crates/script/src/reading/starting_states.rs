@@ -19,7 +19,7 @@ pub(super) fn read(
     nodes: &[Who],
     mut words: Words<'_>,
 ) -> Option<Result<Statement, String>> {
-    let (states, mut disk) = (cast.declared().phrasebook.states, Filled::default());
+    let (states, mut disk) = (cast.vocabulary.phrasebook.states, Filled::default());
     let has_colon = words.take(":");
     // Without a colon, `A has x=1` is a condition that lacks its `expect`.
     if states.is_empty() || !has_colon && { words }.take("has|have") {

@@ -92,7 +92,7 @@ fn read_choice(cast: &Cast<'_>, name: &str) -> Option<Result<Slider, String>> {
 }
 
 fn knob_name<'n>(cast: &Cast<'_>, name: &'n str) -> &'n str {
-    let mut other_names = cast.declared().phrasebook.settings.iter();
+    let mut other_names = cast.vocabulary.phrasebook.settings.iter();
     other_names.find(|(other, _)| is_same_name(other, name)).map_or(name, |it| it.1)
 }
 

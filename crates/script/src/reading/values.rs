@@ -113,7 +113,7 @@ fn read_as(cast: &Cast<'_>, form: &'static str, words: Words<'_>) -> Option<Want
         }
         _ if form.contains('{') => Wanted::Values(vec![fitting(form, &text)?]),
         word => {
-            let mut names = cast.declared().shown_values.iter().filter(|(_, id)| *id == word);
+            let mut names = cast.vocabulary.shown_values.iter().filter(|(_, id)| *id == word);
             let is_meant = names.any(|(name, _)| is_shown_as(&text, name));
             (is_meant || is_same_name(word, &text)).then_some(Wanted::Word(word))?
         }

@@ -10,15 +10,14 @@ pub(super) fn write(page: &mut Markdown, protocol: &str) {
     let example = script::examples().iter().find(|(name, _)| *name == protocol);
     let (_, example) = example.expect("every protocol has an example");
     let glossary = script::glossary(example).expect("its first line is right");
-    let Glossary { requests, states, messages, timer, phrases, fields, declarations, .. } =
-        &glossary;
-    let phrasebook = glossary.phrasebook;
+    let Glossary { requests, states, messages, timer, phrases, fields, vocabulary, .. } = &glossary;
+    let phrasebook = vocabulary.phrasebook;
     let groups = messages.iter().filter(|(name, ids)| ids[..] != [*name]).map(|(name, ids)| {
         format!("{} ({})", code(name), ids.iter().map(code).collect::<Vec<_>>().join(", "))
     });
     let actions = phrases.iter().filter(|(_, meaning)| !is_condition(meaning));
     let phrases = actions.map(|(phrase, meaning)| format!("`{phrase}` for `{meaning}`"));
-    let includes = declarations.role_includes.iter().map(|(role, others)| {
+    let includes = vocabulary.role_includes.iter().map(|(role, others)| {
         format!("{} ({})", code(role), others.iter().map(code).collect::<Vec<_>>().join(", "))
     });
     let names = |names: &str| Vec::from_iter(names.split('|').map(code)).join(" or ");
@@ -31,7 +30,7 @@ pub(super) fn write(page: &mut Markdown, protocol: &str) {
         true => Vec::from_iter(need.split(" or ").map(code)).join(" or "),
         false => need.to_owned(),
     };
-    let needs = declarations.needs.iter().map(|(knob, needs)| {
+    let needs = vocabulary.needs.iter().map(|(knob, needs)| {
         format!("`{knob}` ({})", Vec::from_iter(needs.split("; ").map(need)).join(" and "))
     });
     // Roles in the first line tell kinds of nodes apart.
@@ -48,7 +47,7 @@ pub(super) fn write(page: &mut Markdown, protocol: &str) {
         ("after a node", phrases.collect()),
         ("answers", about.answers.iter().map(|answer| code(answer.id)).collect()),
         ("roles that include others", includes.collect()),
-        ("roles that a crash does not end", declarations.lasting_roles.iter().map(code).collect()),
+        ("roles that a crash does not end", vocabulary.lasting_roles.iter().map(code).collect()),
     ];
     page.heading("In scripts");
     let is_its_own = |(name, _): &&(&str, &str)| name.split_once('/').unzip().0 == Some(protocol);
@@ -76,7 +75,8 @@ fn is_condition(meaning: &str) -> bool {
 }
 
 /// The tables of what can follow a node.
-fn write_forms(page: &mut Markdown, Glossary { phrasebook, phrases, .. }: &Glossary) {
+fn write_forms(page: &mut Markdown, Glossary { vocabulary, phrases, .. }: &Glossary) {
+    let phrasebook = &vocabulary.phrasebook;
     let spellings = |form: &str| {
         Vec::from_iter(form.replace("FIRST", "NODE").split(" | ").map(code)).join(", ")
     };

@@ -12,13 +12,11 @@ use crate::sources::library;
 use crate::sources::scenario_file::values::{choices, read_knob, read_span};
 use crate::{Error, Input, Scenario, Span};
 use faultline_picture::sequence::VIEW as SEQUENCE_VIEW;
-use faultline_script::{Declarations, Lab, ProtocolFacts, Vocabulary};
+use faultline_script::{Lab, ProtocolFacts, Vocabulary};
 use faultline_sim::{ErasedValue, Run, ScheduledInput};
 use serde_json::Value;
 
 static VOCABULARIES: &[Vocabulary] = include!(concat!(env!("OUT_DIR"), "/vocabularies.rs"));
-static DECLARATIONS: &[(&str, Declarations)] =
-    include!(concat!(env!("OUT_DIR"), "/declarations.rs"));
 
 pub(super) struct TheLab;
 
@@ -49,11 +47,6 @@ impl Lab for TheLab {
             fields: field_ids(entry.about).into_iter().filter(|id| *id != ROLE).collect(),
             views: std::iter::once("graph").chain(views).chain([SEQUENCE_VIEW]).collect(),
         })
-    }
-
-    fn declarations(&self, protocol: &str) -> Declarations {
-        let found = DECLARATIONS.iter().find(|(id, _)| *id == protocol);
-        found.map(|(_, declarations)| *declarations).unwrap_or_default()
     }
 
     fn knob(&self, protocol: &str, name: &str, value: &str) -> Result<(String, u64), String> {

@@ -29,7 +29,7 @@ use crate::sources::scenario_file::diagrams;
 use crate::sources::{library, link};
 use crate::{Error, Input, Scenario};
 use faultline_kernel::NodeId;
-use faultline_script::{Lab, Phrasebook, Vocabulary};
+use faultline_script::Vocabulary;
 use lab::TheLab;
 
 const NAMED_ERRORS_MAX: usize = 4;
@@ -108,7 +108,7 @@ pub fn plan(text: &str) -> faultline_script::Plan {
 /// Whether a text is meant as a script, be it a wrong one.
 #[must_use]
 pub fn is_script(text: &str) -> bool {
-    faultline_script::is_script_in(text, &words_of)
+    faultline_script::is_script(text, &words_of)
 }
 
 /// Whether a text that does not begin like a script has one in it, or lines of one below a link.
@@ -134,9 +134,8 @@ pub fn check_is_link(text: &str) -> Result<(), Error> {
     Ok(())
 }
 
-fn words_of(name: &str) -> Option<(&'static Vocabulary, Phrasebook)> {
-    let id = protocol_names::find(name)?.id;
-    Some((lab::vocabulary(id)?, TheLab.declarations(id).phrasebook))
+fn words_of(name: &str) -> Option<&'static Vocabulary> {
+    lab::vocabulary(protocol_names::find(name)?.id)
 }
 
 /// Whether a text in the place of a script, such as a fenced block, is meant as a diagram.

@@ -1,8 +1,8 @@
 //! Checks what the clients have asked and heard.
 
 use super::{Finding, Stage, fields};
-use crate::base::declarations::look_up;
 use crate::base::fact::Fact;
+use crate::base::vocabulary::look_up;
 use crate::base::wording::{is_same_name, quoted};
 use crate::reading::values::{self, Wanted};
 use crate::reading::words::{Word, Words};
@@ -151,7 +151,7 @@ pub(crate) fn refused<'s>(stage: &'s Stage<'_>, since: u32) -> Option<(&'s str, 
 pub(super) fn doubt(stage: &Stage<'_>, wanted: &[Word]) -> Option<String> {
     let (cast, text) = (stage.cast, Words(wanted).text());
     let kinds = Vec::from_iter(cast.about().answers.iter().map(|kind| kind.id));
-    let mut forms = Vec::from_iter(cast.declared().answers.iter().map(|(_, forms)| *forms));
+    let mut forms = Vec::from_iter(cast.vocabulary.answers.iter().map(|(_, forms)| *forms));
     forms.extend(the_answer(stage).and_then(|answer| forms_of(stage, &answer)));
     let readings: Vec<Wanted> =
         forms.iter().flat_map(|forms| values::read(cast, forms, Words(wanted))).collect();
@@ -172,7 +172,7 @@ pub(super) fn doubt(stage: &Stage<'_>, wanted: &[Word]) -> Option<String> {
 /// The forms of the value of an answer; `None` if its kind has no value.
 fn forms_of(stage: &Stage<'_>, answer: &Answer<'_>) -> Option<&'static str> {
     let redirects = matches!(answer.value, Value::Node(_));
-    look_up(stage.cast.declared().answers, answer.kind.id).or(redirects.then_some("{node}"))
+    look_up(stage.cast.vocabulary.answers, answer.kind.id).or(redirects.then_some("{node}"))
 }
 
 pub(super) fn answer(stage: &mut Stage<'_>, wanted: &[Word]) -> Result<Finding, String> {

@@ -40,7 +40,7 @@ fn doubt_about_variable(stage: &Stage<'_>, key: char, value: Option<&str>) -> Op
 pub(super) fn newest(stage: &Stage<'_>, node: NodeId, key: char) -> Vec<String> {
     let world = stage.world();
     // A field that the phrasebook names has taken the log into account.
-    let has_all = stage.cast.declared().phrasebook.data.is_some();
+    let has_all = stage.cast.vocabulary.phrasebook.data.is_some();
     let indexes = if has_all { 0..0 } else { world.log_indexes(node) };
     let entries = indexes.rev().filter_map(|index| world.log_entry(node, index));
     for entry in entries {
@@ -89,7 +89,7 @@ pub(super) fn has_variable(
 /// The time that a node takes it to be, in microseconds.
 fn clock(stage: &Stage<'_>, node: NodeId) -> i64 {
     let machine = stage.world().clocks_at(stage.now)[node.index()].0.cast_signed();
-    let Some(ids) = stage.cast.declared().phrasebook.clock else { return machine };
+    let Some(ids) = stage.cast.vocabulary.phrasebook.clock else { return machine };
     let view = stage.world().node_view(node);
     let [last, forward, back] = ids.map(|id| match crate::playing::stage::field(&view, id) {
         Value::Span(span) => span.0.cast_signed(),

@@ -187,7 +187,7 @@ pub(super) fn at_index(
 /// How many votes choose a slot.
 fn quorum(stage: &Stage<'_>) -> usize {
     let cast = stage.cast;
-    match cast.value_of(cast.declared().slot_quorum.unwrap_or_default()) {
+    match cast.value_of(cast.vocabulary.slot_quorum.unwrap_or_default()) {
         0 => cast.names.len() / 2 + 1,
         given => given as usize,
     }

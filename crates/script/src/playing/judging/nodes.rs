@@ -221,7 +221,7 @@ fn test_data(
 }
 
 fn has_role(stage: &Stage<'_>, node: NodeId, role: u8, sense: Sense) -> Finding {
-    let (world, declared) = (stage.world(), stage.cast.declared());
+    let (world, vocabulary) = (stage.world(), stage.cast.vocabulary);
     let wanted = stage.cast.about().roles[usize::from(role)].id;
     let current = stage.role(&world.node_view(node));
     let is_down = world.condition(node) == Health::Down;
@@ -233,7 +233,7 @@ fn has_role(stage: &Stage<'_>, node: NodeId, role: u8, sense: Sense) -> Finding 
     };
     let is_in_field =
         |id| world.whole_field(node, id).iter().any(|value| value.parts == [Value::Word(wanted)]);
-    if has_it || (sense.reads_role_field && declared.role_field.is_some_and(is_in_field)) {
+    if has_it || (sense.reads_role_field && vocabulary.role_field.is_some_and(is_in_field)) {
         return (true, ["is ", wanted].concat());
     }
     (false, ["is ", if is_down { "down" } else { current }].concat())
