@@ -8,7 +8,9 @@ use crate::{network_option, parallel, run};
 use faultline_lab::chaos::{
     ExtremeRun, Finding, promises_linearizability, random_scenario, with_clients,
 };
-use faultline_lab::{BrokenProperty, Error, HeadlessRun, Scenario, Time, code, link};
+use faultline_lab::{
+    BrokenProperty, Error, HeadlessRun, Scenario, Time, client_history, code, link,
+};
 use lexopt::{Arg, Parser, ValueExt};
 use std::ops::{ControlFlow, RangeInclusive};
 
@@ -237,7 +239,7 @@ impl SeedSearch {
         let broken = if self.linearizable {
             recording.record_clients();
             recording.first_broken(self.end_of(&scenario))?;
-            recording.check_clients(CHECKER_STEPS_MAX)?
+            client_history::check_clients(&recording, CHECKER_STEPS_MAX)?
         } else {
             recording.first_broken(self.end_of(&scenario))?
         };
@@ -245,7 +247,10 @@ impl SeedSearch {
         if let Some(reason) = program.as_ref().and_then(run::why_unknown) {
             return Err(Error::new(reason));
         }
-        Ok((broken.map(|broken| Failure { seed, broken, scenario }), recording.calls()))
+        Ok((
+            broken.map(|broken| Failure { seed, broken, scenario }),
+            client_history::call_count(&recording),
+        ))
     }
 
     /// The same failure with as few inputs as it needs.

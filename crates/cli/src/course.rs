@@ -8,7 +8,7 @@ use crate::{assignment, page, scenario_source};
 use faultline_lab::course::{
     Course, CourseFile, FileKind, Item, ItemKind, KEY_EVENTS_MAX, Mode, scorm_package,
 };
-use faultline_lab::{Error, Scenario, link, nearest_first};
+use faultline_lab::{Error, Scenario, link, nearest_first, script};
 use lexopt::{Arg, Parser, ValueExt};
 
 const HELP: &str = "\
@@ -233,7 +233,8 @@ fn list(course: &Course, out: &mut Out) -> Result<(), CliError> {
 fn list_points(story: &Scenario, out: &mut Out) -> Result<(), CliError> {
     for (index, step) in story.steps.iter().enumerate() {
         let question = step.question.iter().map(|it| ("question", &it.text));
-        let task = if story.has_graded_task(index) { "task" } else { "task without a point" };
+        let task =
+            if script::has_graded_task(story, index) { "task" } else { "task without a point" };
         for (kind, text) in question.chain(step.exercise.iter().map(|it| (task, &it.text))) {
             let words: Vec<&str> = text.split_whitespace().collect();
             out.line(&format!("      {kind}: {}", words.join(" ")))?;

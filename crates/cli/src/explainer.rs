@@ -2,7 +2,7 @@
 //! repeats.
 
 use crate::out::{CliError, Out};
-use faultline_lab::playground::{Journal, JournalLine, NO_PLAYGROUND, Tone};
+use faultline_lab::playground::{self, Journal, JournalLine, NO_PLAYGROUND, Tone};
 use faultline_lab::{HeadlessRun, Scenario, Session, Time, protocols, words};
 use std::ops::Range;
 
@@ -56,7 +56,9 @@ impl Explainer {
         step: Range<u32>,
         out: &mut Out,
     ) -> Result<(), CliError> {
-        let (Some(narration), Some(first)) = (run.narration(), run.log().get(step.start)) else {
+        let (Some(narration), Some(first)) =
+            (playground::narration_at_end(run), run.log().get(step.start))
+        else {
             return Ok(());
         };
         let lines = self.journal.of_run(run);
@@ -90,7 +92,8 @@ impl Explainer {
     pub(crate) fn finish(mut self, run: &HeadlessRun, out: &mut Out) -> Result<(), CliError> {
         let lines = self.journal.of_run(run);
         self.print_repeats(&lines, u32::MAX, out)?;
-        let first = run.narration().and_then(|narration| narration.sentences.into_iter().next());
+        let first = playground::narration_at_end(run)
+            .and_then(|narration| narration.sentences.into_iter().next());
         match first {
             Some(first) if self.last != first.text => {
                 self.print(run.run().head().now(), &first.text, out)

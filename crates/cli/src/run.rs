@@ -8,7 +8,8 @@ use crate::progress::Progress;
 use crate::scenario_source::{self, ScenarioChanges};
 use crate::{network_option, run_swarm};
 use faultline_lab::{
-    BrokenProperty, Exporter, HeadlessRun, Scenario, Span, Time, TimeModel, code, script,
+    BrokenProperty, Exporter, HeadlessRun, Scenario, Span, Time, TimeModel, client_history, code,
+    script,
 };
 use lexopt::{Arg, Parser, ValueExt};
 
@@ -338,7 +339,7 @@ fn print_details(report: &code::Report) {
 }
 
 fn write_history(recording: &HeadlessRun, name: &str, out: &mut Out) -> Result<(), CliError> {
-    let (model, lines) = recording.history();
+    let (model, lines) = client_history::of_run(recording);
     match lines.len() {
         0 => print_to_stderr("no client read or wrote data, so the history is empty"),
         count => {

@@ -6,7 +6,9 @@ use crate::option_values::{set, text};
 use crate::out::{CliError, ExitStatus, print_to_stderr, shorten_lines};
 use faultline_lab::ask::{StartWarning, start_warning};
 use faultline_lab::diagram::{self, Diagram};
-use faultline_lab::{Error, HeadlessRun, Scenario, ScenarioFile, Time, link, script};
+use faultline_lab::{
+    Error, HeadlessRun, Scenario, ScenarioFile, Time, difference_to_saved_run, link, script,
+};
 use lexopt::Parser;
 use std::fs::File;
 use std::io::Read;
@@ -74,7 +76,7 @@ pub(crate) fn scenario(name: &str) -> Result<Scenario, CliError> {
 /// A scenario with the branch that is shown as its trunk.
 pub(crate) fn shown_branch(found: Scenario) -> Result<Scenario, CliError> {
     let found = if found.branch == 0 { found } else { found.current_branch()? };
-    if let Some(difference) = found.difference_to_saved_run()? {
+    if let Some(difference) = difference_to_saved_run(&found)? {
         print_to_stderr(&difference);
     }
     if found.protocol == diagram::PROTOCOL {

@@ -1,6 +1,6 @@
 //! The exported logs of every protocol keep the rules of the programs that read them.
 
-use faultline_lab::{Command, Session, Time, library, library_scenario};
+use faultline_lab::{Command, Session, Time, library, library_scenario, log_export};
 use std::collections::{BTreeMap, BTreeSet};
 
 type Clock = BTreeMap<String, usize>;
@@ -53,15 +53,18 @@ fn read_as_shiviz(name: &str, log: &str) -> usize {
 #[test]
 fn the_logs_of_every_protocol_are_fit_for_their_readers() {
     for (name, mut session) in sessions() {
-        assert!(read_as_shiviz(name, &session.shiviz()) > 1, "{name}");
-        assert!(session.mermaid().len() <= 50_000, "{name}: Mermaid refuses longer texts");
-        for row in session.csv().split_terminator("\r\n") {
+        assert!(read_as_shiviz(name, &log_export::shiviz(&session)) > 1, "{name}");
+        assert!(
+            log_export::mermaid(&session).len() <= 50_000,
+            "{name}: Mermaid refuses longer texts"
+        );
+        for row in log_export::csv(&session).split_terminator("\r\n") {
             let outside_quotes: String = row.split('"').step_by(2).collect();
             assert_eq!(outside_quotes.matches(',').count(), 5, "{name}: {row}");
             assert!(row.matches('"').count().is_multiple_of(2), "{name}: {row}");
         }
         session.apply(Command::Start).expect("nothing waits");
         while session.work(10_000) {}
-        read_as_shiviz(name, &session.shiviz());
+        read_as_shiviz(name, &log_export::shiviz(&session));
     }
 }

@@ -3,6 +3,7 @@
 use crate::host_message::{MessageToHost, OutgoingMessage};
 use crate::host_message_handler::{self, FEATURES};
 use crate::result_message::{self, ResultMessage, ResultRequest};
+use faultline_lab::results::story_result;
 use faultline_lab::{Session, link};
 use std::sync::LazyLock;
 use wasm_bindgen::JsValue;
@@ -34,7 +35,7 @@ impl Lab {
     pub fn send(&mut self, message: &JsValue) -> JsValue {
         if let Some(Ok((id, ResultRequest::GetResults))) = result_message::read(message) {
             self.session.check_untold_task();
-            let results = ResultMessage::results(self.session.story_result().as_ref());
+            let results = ResultMessage::results(story_result::of_session(&self.session).as_ref());
             return result_message::write(&results, id);
         }
         let mut answer = match host_message_handler::read(message) {

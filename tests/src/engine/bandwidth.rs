@@ -6,8 +6,10 @@ use crate::support::random_commands::open;
 use faultline_kernel::{KeyedRng, NodeId, RngPurpose, Time};
 use faultline_lab::chaos::chaos;
 use faultline_lab::picture::{Point, Subject};
-use faultline_lab::settings::SettingScope;
-use faultline_lab::{Bandwidth, Command, HeadlessRun, Input, Scenario, library_scenario};
+use faultline_lab::settings::{self, SettingScope};
+use faultline_lab::{
+    Bandwidth, Command, HeadlessRun, Input, Scenario, library_scenario, log_export, playground,
+};
 use faultline_sim::{EventKind, Record};
 use serde_json::{Value, json};
 
@@ -111,7 +113,7 @@ fn random_faults_keep_the_first_limits_and_a_swarm_refuses_them() {
 fn the_journal_the_sentence_and_the_graph_tell_of_an_overflow() {
     let mut session = open(&library_scenario("video", "infinite-bandwidth").expect("it exists"));
     apply(&mut session, Command::RunTo(Time(6_200_000)));
-    let narration = session.point_at_narration().expect("it has a playground");
+    let narration = playground::point_at_narration(&mut session).expect("it has a playground");
     assert_eq!(narration.sentences[0].id, "link-overflows");
     let lines = narration.journal.iter().filter(|line| line.text.contains("queue is full"));
     assert_eq!(lines.map(|line| 1 + line.repeats).sum::<usize>(), 3, "{:?}", narration.journal);
@@ -139,16 +141,18 @@ fn any_moves_on_crowded_links_can_be_replayed_and_shared() {
                 (2, Some(message)) => Input::Delay { message, by_us: 30_000 },
                 (3, Some(message)) => Input::Duplicate { message },
                 (4, _) => session.step_by_step_switch(),
-                (5, _) => session.bandwidth_input(SettingScope::All, None),
-                (6, _) => session.bandwidth_input(SettingScope::Node(NodeId(1)), Some(limit)),
-                _ => session.bandwidth_input(SettingScope::All, Some(limit)),
+                (5, _) => settings::bandwidth_input(&session, SettingScope::All, None),
+                (6, _) => {
+                    settings::bandwidth_input(&session, SettingScope::Node(NodeId(1)), Some(limit))
+                }
+                _ => settings::bandwidth_input(&session, SettingScope::All, Some(limit)),
             };
             act(&mut session, input);
             wait(&mut session, rng.below(80));
             seen.push((session.moment(), session.scene().messages));
         }
         assert_is_shared(&session);
-        overflows += session.csv().matches("queue is full").count();
+        overflows += log_export::csv(&session).matches("queue is full").count();
         for (moment, messages) in seen.into_iter().rev().step_by(7) {
             apply(&mut session, Command::Seek(moment));
             assert_eq!(session.scene().messages, messages, "seed {seed} at {moment:?}");

@@ -6,7 +6,7 @@ use crate::support::random_commands::open;
 use faultline_lab::compare::{Actions, ChartRow, Choice, Comparison, SEEDS, variables};
 use faultline_lab::data_centres::{list, move_node};
 use faultline_lab::metrics::measure;
-use faultline_lab::playground::{ControlChange, start_scene};
+use faultline_lab::playground::{self, ControlChange, start_scene};
 use faultline_lab::{
     Command, Condition, Input, NodeId, Party, Scenario, Session, Time, library_scenario, script,
 };
@@ -246,7 +246,7 @@ fn the_size_at_the_start_is_not_called_the_present_one_after_a_change_of_members
         (tags, notes(&comparison).contains("only the size at the start"))
     };
     assert_eq!(tags(&session), ("now".to_owned(), false));
-    let change = session.control_change(&session.controls()[0], 6);
+    let change = playground::control_change(&session, &playground::controls_of(&session)[0], 6);
     let Ok(ControlChange::Inputs(inputs)) = change else { panic!("{change:?}") };
     apply(&mut session, Command::InterveneAll(inputs));
     wait(&mut session, 1_000);

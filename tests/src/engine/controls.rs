@@ -4,10 +4,10 @@ use super::step_by_step::{act, apply, assert_is_shared, press, sandbox, wait};
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
 use faultline_lab::playground::{
-    ControlChange, ControlRow, explain_change, explain_swarm_change, keeping_settings,
+    self, ControlChange, ControlRow, explain_change, explain_swarm_change, keeping_settings,
     size_control, with_size,
 };
-use faultline_lab::{Command, Input, Scenario, Session, library_scenario};
+use faultline_lab::{Command, Input, Scenario, Session, library_scenario, log_export, settings};
 
 fn started(protocol: &str) -> Session {
     let mut session = open(&sandbox(protocol));
@@ -16,19 +16,20 @@ fn started(protocol: &str) -> Session {
 }
 
 fn control(session: &Session, id: &str) -> ControlRow {
-    session.controls().into_iter().find(|control| control.id == id).expect(id)
+    playground::controls_of(session).into_iter().find(|control| control.id == id).expect(id)
 }
 
 fn change(session: &Session, id: &str, value: u64) -> Result<ControlChange, String> {
-    session.control_change(&control(session, id), value).map_err(|error| error.to_string())
+    playground::control_change(session, &control(session, id), value)
+        .map_err(|error| error.to_string())
 }
 
 /// Moves a slider, and checks that the past stays as it is.
 fn slide(session: &mut Session, id: &str, value: u64) {
-    let (past, change) = (session.csv(), change(session, id, value));
+    let (past, change) = (log_export::csv(session), change(session, id, value));
     let Ok(ControlChange::Inputs(inputs)) = change else { panic!("{id} = {value}: {change:?}") };
     apply(session, Command::InterveneAll(inputs));
-    assert!(session.csv().starts_with(&past));
+    assert!(log_export::csv(session).starts_with(&past));
     assert_eq!(control(session, id).row.value, value);
 }
 
@@ -85,7 +86,8 @@ fn a_replay_with_another_leader_keeps_the_number_of_servers() {
         wait(&mut session, 1_000);
         slide(&mut session, "servers", size);
         wait(&mut session, 600);
-        let plain = session.with_setting(&control(&session, "heartbeat_ms").row, 400).unwrap();
+        let plain =
+            settings::with_setting(&session, &control(&session, "heartbeat_ms").row, 400).unwrap();
         assert_eq!(control(&open(&plain), "servers").row.value, 5, "the request fails");
         let slow = open(&replayed(&session, "heartbeat_ms", 400));
         assert_eq!(["servers", "heartbeat_ms"].map(|id| control(&slow, id).row.value), [size, 400]);
@@ -181,10 +183,10 @@ fn more_acceptors_replay_the_readers_proposal_and_go_on_from_there() {
     press(&mut session, "blue");
     wait(&mut session, 500);
     let mut larger = open(&replayed(&session, "acceptors", 5));
-    assert_eq!((present(&larger), larger.intervention_count()), (7, 1));
+    assert_eq!((present(&larger), settings::intervention_count(&larger)), (7, 1));
     assert_eq!(larger.moment().time.0 / 1_000, 100);
     wait(&mut larger, 500);
-    let text = larger.narration().expect("it has a playground").text();
+    let text = playground::narration_of(&larger).expect("it has a playground").text();
     assert!(text.contains("The value blue is chosen."), "{text}");
 }
 
@@ -209,7 +211,7 @@ fn a_new_start_keeps_the_settings_and_drops_the_actions() {
     slide(&mut session, "loss", 20);
     let again = open(&keeping_settings(&session, &start).expect("the settings differ"));
     assert_eq!((present(&again), control(&again, "loss").row.value), (7, 20));
-    assert_eq!(again.intervention_count(), start.inputs.len());
+    assert_eq!(settings::intervention_count(&again), start.inputs.len());
 }
 
 #[test]

@@ -10,7 +10,7 @@ use faultline_kernel::{DamageKind, KeyedRng, NodeId, Protocol, RngPurpose, Time}
 use faultline_lab::picture::Point;
 use faultline_lab::{
     Command, Damage, DamageValue, ExtraInput, HeadlessRun, Input, Scenario, ScheduledInput,
-    Session, TaskState, library_scenario,
+    Session, TaskState, damage_form, library_scenario, log_export, playground,
 };
 use faultline_protocols::{paxos::Paxos, raft::Raft};
 use faultline_sim::EventKind;
@@ -24,13 +24,13 @@ fn n(number: u32) -> NodeId {
 
 /// Fills in the form with this label, as a reader does.
 fn damage(session: &mut Session, node: u32, label: &str, value: &str) {
-    let forms = session.damage_forms(n(node));
+    let forms = damage_form::forms_at(session, n(node));
     let form = forms.iter().find(|form| form.label == label).expect(label);
-    act(session, session.fill_in_damage(n(node), form, value).expect("the value fits"));
+    act(session, damage_form::fill_in(session, n(node), form, value).expect("the value fits"));
 }
 
 fn journal(session: &Session) -> String {
-    session.journal().into_iter().map(|line| line.text + "\n").collect()
+    playground::journal_of(session).into_iter().map(|line| line.text + "\n").collect()
 }
 
 fn violated(session: &Session) -> Vec<&'static str> {
@@ -57,7 +57,7 @@ fn raft_repairs_any_next_index() {
     for value in ["1", "2", "4", "1000000"] {
         let mut session = written_to(5);
         damage(&mut session, 1, "next index for n3", value);
-        assert_eq!(session.damage_forms(n(1))[1].present.value, value);
+        assert_eq!(damage_form::forms_at(&session, n(1))[1].present.value, value);
         press(&mut session, "write");
         wait(&mut session, 400);
         assert_eq!((log_lengths(&session), violated(&session)), (vec![3; 5], vec![]), "{value}");
@@ -74,7 +74,7 @@ fn a_wrong_match_index_commits_a_write_that_is_then_lost() {
     let told = journal(&session);
     assert!(told.contains("You damaged n1: “match index for n3” is set to 2."), "{told}");
     assert!(told.contains("This happened after n1 was damaged."), "{told}");
-    let sentences = session.narration().expect("it has a playground").sentences;
+    let sentences = playground::narration_of(&session).expect("it has a playground").sentences;
     assert!(sentences[0].text.contains("violated after n1 was damaged"), "{sentences:?}");
     assert_is_shared(&session);
     apply(&mut session, Command::Undo);
@@ -122,7 +122,7 @@ fn an_acceptor_that_copies_a_peer_or_forgets_its_value_lets_a_second_value_be_ch
         act(&mut session, Input::cut(&[vec![n(1), n(3), n(4)]]));
         press(&mut session, "blue");
         wait(&mut session, 200);
-        assert!(!session.can_damage(n(1)), "a proposer");
+        assert!(!damage_form::can_damage(&session, n(1)), "a proposer");
         damage(&mut session, 4, label, value);
         act(&mut session, Input::cut(&[vec![n(2), n(4), n(5)]]));
         press(&mut session, "green");
@@ -157,7 +157,7 @@ fn a_file_is_told_what_is_wrong_and_damage_that_does_not_fit_has_no_effect() {
     }
     let mut session = read(r#""do":"damage","field":"log-length","value":"5""#).expect("it opens");
     wait(&mut session, 10);
-    assert!(session.csv().contains("had no effect"));
+    assert!(log_export::csv(&session).contains("had no effect"));
 }
 
 #[test]
@@ -169,7 +169,7 @@ fn damage_does_not_solve_a_task() {
     let mut session = open(&scenario);
     wait(&mut session, 100);
     session.tell_story();
-    assert!(!session.can_damage(n(2)));
+    assert!(!damage_form::can_damage(&session, n(2)));
     let damage = Damage::new("voted-for", None, "n3");
     act(&mut session, ExtraInput::Damage { node: n(2), damage }.into());
     wait(&mut session, 100);
@@ -234,7 +234,7 @@ fn a_damaged_run_can_be_explained_and_drawn_in_every_view() {
         for (view, _) in session.focuses() {
             wait(&mut session, 400);
             session.set_focus(view);
-            assert!(session.point_at_narration().is_some(), "{seed}");
+            assert!(playground::point_at_narration(&mut session).is_some(), "{seed}");
             assert!(!session.picture(Point::new(950.0, 600.0)).marks.is_empty(), "{seed}");
         }
     });

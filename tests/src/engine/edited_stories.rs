@@ -2,9 +2,10 @@
 
 use super::step_by_step::{act, apply, sandbox, wait};
 use crate::support::random_commands::open;
-use faultline_lab::authoring::{OpenedDraft, open_draft};
+use faultline_lab::authoring::{self, OpenedDraft, open_draft};
 use faultline_lab::{
     Command, Input, Moment, NodeId, Scenario, Session, StoryDraft, library, library_scenario,
+    playground,
 };
 
 const LEADER: NodeId = NodeId(0);
@@ -15,11 +16,14 @@ fn written() -> (Session, StoryDraft, Vec<Moment>) {
     let mut session = open(&sandbox("raft"));
     wait(&mut session, 300);
     act(&mut session, Input::STEP_BY_STEP);
-    let (mut draft, mut moments) = (session.written_story(), Vec::new());
+    let (mut draft, mut moments) = (authoring::written_story(&session), Vec::new());
     for node in 0..5 {
         let input = match node {
             0 => Some(Input::request(LEADER, None)),
-            _ => session.inboxes()[node].messages.last().and_then(|it| it.deliver.clone()),
+            _ => playground::inboxes_of(&session)[node]
+                .messages
+                .last()
+                .and_then(|it| it.deliver.clone()),
         };
         act(&mut session, input.expect("the leader has sent it a message"));
         moments.push(session.moment());
@@ -68,7 +72,7 @@ fn a_draft_of_any_protocol_keeps_its_questions_tasks_and_pointers() {
     rows.dedup_by_key(|row| row.protocol);
     let stories = rows.iter().map(|row| library_scenario(row.protocol, row.id).expect("listed"));
     for story in stories.filter(|story| !story.is_swarm()) {
-        let opened = reopened(&story, &open(&story).written_story()).scenario;
+        let opened = reopened(&story, &authoring::written_story(&open(&story))).scenario;
         for (place, (was, is)) in story.steps.iter().zip(&opened.steps).enumerate() {
             assert_eq!((&is.text, &is.question), (&was.text, &was.question));
             assert_eq!(

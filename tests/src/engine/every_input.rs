@@ -4,8 +4,10 @@
 use super::step_by_step::{act, sandbox, wait};
 use crate::support::random_commands::open;
 use faultline_lab::many_runs::ManyRuns;
-use faultline_lab::settings::Setting;
-use faultline_lab::{Command, Damage, ExtraInput, Input, NodeId, RoleShape, Scenario, Session};
+use faultline_lab::settings::{self, Setting};
+use faultline_lab::{
+    Command, Damage, ExtraInput, Input, NodeId, RoleShape, Scenario, Session, space_time,
+};
 use faultline_lab::{Span, Time};
 use faultline_sim::internal::Intervention;
 
@@ -27,7 +29,7 @@ pub(super) fn elected() -> Session {
 
 /// The times in which the space-time diagram has a line for a node, in milliseconds.
 fn lines(session: &Session, node: u32) -> Vec<(u64, u64)> {
-    let all = session.space_time(Time::ZERO).lines;
+    let all = space_time::since(session, Time::ZERO).lines;
     let own = all.iter().filter(|line| line.node == NodeId(node));
     own.rev().map(|line| (line.from.0 / 1_000, line.until.0 / 1_000)).collect()
 }
@@ -91,8 +93,9 @@ fn damage_about_a_server_is_left_out_when_the_cluster_no_longer_has_it() {
     let kept = damage(NodeId(0), "next-index", Some(NodeId(1)), "1");
     act(&mut session, damage(NodeId(0), "next-index", Some(NodeId(4)), "1"));
     act(&mut session, kept.clone());
-    let [rows, _] = session.knob_settings();
+    let [rows, _] = settings::knob_settings(&session);
     let servers = rows.iter().find(|row| row.setting == Setting::Knob("servers"));
-    let three = session.with_setting(servers.expect("it is a knob"), 3).expect("three are allowed");
+    let three = settings::with_setting(&session, servers.expect("it is a knob"), 3)
+        .expect("three are allowed");
     assert_eq!(three.inputs.into_iter().map(|it| it.input).collect::<Vec<_>>(), [kept]);
 }

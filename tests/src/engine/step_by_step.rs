@@ -3,7 +3,9 @@
 use crate::support::random_commands::open;
 pub(super) use crate::support::random_commands::sandbox;
 use faultline_kernel::{KeyedRng, NodeId, RngPurpose, Span, Time};
-use faultline_lab::{Command, Input, MessageState, Scenario, Session, link};
+use faultline_lab::{
+    Command, Input, MessageState, Scenario, Session, link, log_export, playground,
+};
 use faultline_sim::Workload;
 
 pub(super) fn apply(session: &mut Session, command: Command) {
@@ -20,7 +22,8 @@ pub(super) fn wait(session: &mut Session, ms: u64) {
 }
 
 pub(super) fn press(session: &mut Session, id: &str) {
-    let mut buttons = session.narration().expect("it has a playground").buttons.into_iter();
+    let mut buttons =
+        playground::narration_of(session).expect("it has a playground").buttons.into_iter();
     act(session, buttons.find(|button| button.id == id).expect(id).input);
 }
 
@@ -29,8 +32,8 @@ pub(super) fn assert_is_shared(session: &Session) {
     let file = Scenario::from_json(&session.scenario().to_json());
     for scenario in [link::decode(&session.fragment()), file] {
         let shared = open(&scenario.expect("it can be read"));
-        assert_eq!((shared.csv(), shared.notice()), (session.csv(), None));
-        assert_eq!(shared.inboxes(), session.inboxes());
+        assert_eq!((log_export::csv(&shared), shared.notice()), (log_export::csv(session), None));
+        assert_eq!(playground::inboxes_of(&shared), playground::inboxes_of(session));
         assert_eq!(shared.absent_nodes(), session.absent_nodes());
     }
 }
@@ -40,7 +43,7 @@ fn switch(session: &mut Session) {
 }
 
 fn deliver(session: &mut Session, node: usize, label: &str) {
-    let messages = session.inboxes().swap_remove(node - 1).messages;
+    let messages = playground::inboxes_of(session).swap_remove(node - 1).messages;
     let message = messages.iter().rfind(|message| message.label.starts_with(label));
     let message = message.unwrap_or_else(|| panic!("no {label} in {messages:?}"));
     act(session, message.deliver.clone().expect("it can arrive"));
@@ -63,7 +66,7 @@ fn ten_moves_make_a_proposer_adopt_its_rivals_value_also_with_slow_disks() {
             }
             deliver(&mut session, 3, "Accept");
         }
-        let goals = session.narration().expect("it has a playground").goals;
+        let goals = playground::narration_of(&session).expect("it has a playground").goals;
         assert!(goals.iter().any(|goal| goal.id == "adopt" && goal.is_reached));
         assert!(session.scenario().to_json().contains(r#""do":"step-by-step"}"#));
         assert_is_shared(&session);
@@ -85,10 +88,10 @@ fn two_proposers_that_shut_each_other_out_are_called_a_livelock() {
         deliver(&mut session, proposer, "Promise");
         deliver(&mut session, proposer, "Promise");
     }
-    let retry = session.inboxes().swap_remove(0).timers.swap_remove(0).fire;
+    let retry = playground::inboxes_of(&session).swap_remove(0).timers.swap_remove(0).fire;
     act(&mut session, retry);
     deliver(&mut session, 3, "Prepare");
-    let told = |session: &Session| session.narration().and_then(|it| it.explanation);
+    let told = |session: &Session| playground::narration_of(session).and_then(|it| it.explanation);
     assert!(told(&session).is_some_and(|it| !it.text.contains("livelock")));
     deliver(&mut session, 3, "Accept");
     let text = told(&session).expect("a move is explained").text;
@@ -112,9 +115,9 @@ fn timers_and_clients_wait_and_then_go_on_with_the_time_that_they_had_left() {
     assert_eq!(session.moment().events, moment.events);
     switch(&mut session);
     assert_eq!((session.is_step_by_step(), remaining(&session)), (false, left));
-    let requests = session.csv().matches(" asks ").count();
+    let requests = log_export::csv(&session).matches(" asks ").count();
     wait(&mut session, 1_000);
-    assert!(session.csv().matches(" asks ").count() >= requests + 49);
+    assert!(log_export::csv(&session).matches(" asks ").count() >= requests + 49);
     assert_eq!(session.scene().nodes[0].role.id, "leader");
     act(&mut session, Input::Crash { node: NodeId(0) });
     wait(&mut session, 2_000);
@@ -126,11 +129,11 @@ fn a_timer_fires_when_it_is_clicked_and_a_crashed_node_receives_nothing() {
     let mut session = open(&sandbox("raft"));
     wait(&mut session, 300);
     switch(&mut session);
-    let fire = session.inboxes()[1].timers[0].fire.clone();
+    let fire = playground::inboxes_of(&session)[1].timers[0].fire.clone();
     act(&mut session, fire);
     assert_eq!(session.scene().nodes[1].role.id, "candidate");
     act(&mut session, Input::Crash { node: NodeId(2) });
-    let inboxes = session.inboxes();
+    let inboxes = playground::inboxes_of(&session);
     let can_arrive = |node: usize| inboxes[node].messages.last().map(|it| it.deliver.is_some());
     assert_eq!((inboxes.len(), can_arrive(2), can_arrive(3)), (5, Some(false), Some(true)));
 }
@@ -149,11 +152,12 @@ fn random_moves_in_every_protocol_are_undone_redone_and_shared() {
             let node = NodeId(rng.below_u32(2));
             let mut moves = vec![session.step_by_step_switch(), Input::request(node, None)];
             moves.extend([Input::Pause { node }, Input::Resume { node }]);
-            for inbox in session.inboxes() {
+            for inbox in playground::inboxes_of(&session) {
                 moves.extend(inbox.timers.into_iter().map(|timer| timer.fire));
                 moves.extend(inbox.messages.into_iter().map(|it| it.deliver.unwrap_or(it.drop)));
             }
-            let state = |session: &Session| (session.moment().events, session.inboxes());
+            let state =
+                |session: &Session| (session.moment().events, playground::inboxes_of(session));
             let before = state(&session);
             act(&mut session, moves.swap_remove(rng.below(moves.len() as u64) as usize));
             let after = state(&session);

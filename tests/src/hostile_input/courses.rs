@@ -7,6 +7,7 @@ use faultline_kernel::KeyedRng;
 use faultline_lab::course::{
     Course, CourseFile, FileKind, Gradebook, Progress, Receipt, Roster, StudentId,
 };
+use faultline_lab::results::story_result;
 use faultline_lab::{Command, Input, NodeId, Time};
 use serde_json::{Value, json};
 
@@ -77,7 +78,7 @@ fn a_forged_receipt_is_graded_or_refused() {
     apply(&mut session, Command::InterveneAll(inputs));
     apply(&mut session, Command::RunTo(Time(60_000)));
     let mut progress = Progress::default();
-    progress.note(&session.story_result().expect("it has a story"));
+    progress.note(&story_result::of_session(&session).expect("it has a story"));
     let honest = json!(Receipt::new(&course, "Ann", &progress).expect("it has a name"));
     let solves = |text: &str| {
         let Ok(receipt) = serde_json::from_str::<Receipt>(text) else { return false };

@@ -7,7 +7,7 @@ use crate::support::library_scenarios::{scenarios, swarms};
 use faultline_kernel::KeyedRng;
 use faultline_lab::chaos::with_clients;
 use faultline_lab::check::{History, Model, check};
-use faultline_lab::{HeadlessRun, Scenario, Session, link};
+use faultline_lab::{HeadlessRun, Scenario, Session, client_history, link};
 use faultline_traces::history_file::HistoryFile;
 use faultline_wasm::host_message::{self, HostFieldValue, OutgoingMessage};
 use faultline_wasm::host_message_handler;
@@ -86,7 +86,7 @@ fn histories() -> Vec<(Model, String)> {
         let mut recording = HeadlessRun::begin(&scenario, false).expect("it is sound");
         recording.record_clients();
         recording.play_until(faultline_lab::Time(350_000));
-        let (model, lines) = recording.history();
+        let (model, lines) = client_history::of_run(&recording);
         let line = |line| serde_json::to_string(&line).expect("a line has a form") + "\n";
         (model, lines.into_iter().map(line).collect())
     };

@@ -6,7 +6,8 @@ use crate::support::iterations::iterations;
 use crate::support::library_scenarios::sampled_scenarios;
 use crate::support::random_commands::{apply, open};
 use faultline_lab::course::{Course, Item, ready_courses};
-use faultline_lab::{Command, Scenario, Session, link, problem};
+use faultline_lab::results::story_result;
+use faultline_lab::{Command, Scenario, Session, authoring, link, problem};
 use std::fmt::Debug;
 
 const TAGS: [&str; 2] = ["es", "zh-Hans"];
@@ -32,7 +33,11 @@ fn read(scenario: &Scenario) -> String {
             story.steps.iter().filter_map(|it| Some(it.question.as_ref()?.outcome.as_ref()?.0)),
         );
     }
-    format!("{} {right:?} {:?}", link::encode(&session.scenario()), session.story_result())
+    format!(
+        "{} {right:?} {:?}",
+        link::encode(&session.scenario()),
+        story_result::of_session(&session)
+    )
 }
 
 #[test]
@@ -74,11 +79,13 @@ fn a_problem_has_the_same_answer_and_reads_it_as_it_shows_it() {
 #[test]
 fn a_draft_fits_its_settings_in_any_language_and_wording() {
     let session = |link: &str| open(&link::decode(link).expect("it is sound"));
-    let stored = session("p=echo&n=3").settings_of_story();
-    assert_same("settings", || session("p=echo&n=3").settings_of_story());
+    let stored = authoring::settings_of_story(&session("p=echo&n=3"));
+    assert_same("settings", || authoring::settings_of_story(&session("p=echo&n=3")));
     let reworded = stored.replace("nodes 3", "servers, all told 3");
-    assert!(reworded != stored && session("p=echo&n=3").has_settings_of_story(&reworded));
-    assert!(!session("p=echo&n=4").has_settings_of_story(&stored));
+    assert!(
+        reworded != stored && authoring::has_settings_of_story(&session("p=echo&n=3"), &reworded)
+    );
+    assert!(!authoring::has_settings_of_story(&session("p=echo&n=4"), &stored));
 }
 
 #[test]

@@ -6,6 +6,7 @@ use faultline_lab::course::{Item, ready_courses};
 use faultline_lab::drawing::Theme;
 use faultline_lab::film::{Film, FilmPart, FilmProgress};
 use faultline_lab::handout::Handout;
+use faultline_lab::results::story_result;
 use faultline_lab::words::{self, Language};
 use faultline_lab::{Span, Time, library_scenario, markup};
 use faultline_languages::po::Entry;
@@ -184,7 +185,7 @@ fn a_translated_copy_of_a_story_earns_the_same_points() {
     let copy = story::translate(&original, &entries).expect("it fits");
     assert!(copy.title != original.title && copy.steps[0].text != original.steps[0].text);
     let [one, other] = [original, copy].map(|story| {
-        let result = open(&story).story_result().expect("it has steps");
+        let result = story_result::of_session(&open(&story)).expect("it has steps");
         (Item::own(story).expect("it is sound").key().to_owned(), result.key)
     });
     assert_eq!(one, other);

@@ -5,7 +5,7 @@
 //! [`Demands`].
 
 use crate::support::folders::paths_in;
-use faultline_lab::{HeadlessRun, Scenario, ScenarioFile, protocols};
+use faultline_lab::{HeadlessRun, Scenario, ScenarioFile, client_history, protocols};
 use serde::Deserialize;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -58,9 +58,13 @@ fn faults(scenario: &Scenario, demands: &Demands) -> Vec<String> {
     let is_false = |line: &&str| demands.never_says.iter().any(|part| line.contains(part));
     faults.extend(transcript.lines().filter(is_false).map(|line| format!("it says {line}")));
     if let Some(wanted) = demands.linearizable {
-        let found = run.check_clients(10_000_000).expect("a small history is decided");
-        if run.calls() == 0 || found.is_none() != wanted {
-            faults.push(format!("{} operations, and the history gives {found:?}", run.calls()));
+        let found =
+            client_history::check_clients(&run, 10_000_000).expect("a small history is decided");
+        if client_history::call_count(&run) == 0 || found.is_none() != wanted {
+            faults.push(format!(
+                "{} operations, and the history gives {found:?}",
+                client_history::call_count(&run)
+            ));
         }
     }
     faults

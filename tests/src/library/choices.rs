@@ -2,7 +2,7 @@
 //! the knob.
 
 use crate::support::random_commands::open;
-use faultline_lab::settings::Setting;
+use faultline_lab::settings::{self, Setting};
 use faultline_lab::{Scenario, ScenarioFile, choices, link, protocols, read_knob};
 use std::fs;
 use std::path::Path;
@@ -56,10 +56,10 @@ fn an_unknown_name_is_told_the_known_ones() {
 fn the_form_offers_a_choice_by_the_words_of_its_label_and_no_other_knob() {
     for (about, _) in protocols() {
         let session = open(&Scenario::plain(about.id, 1).expect("it exists"));
-        for row in session.knob_settings().into_iter().flatten() {
+        for row in settings::knob_settings(&session).into_iter().flatten() {
             let Setting::Knob(knob) = row.setting else { panic!("{row:?} is no knob") };
             let lists_values = row.name.contains("(0: ") && row.name.contains(", 1: ");
-            let choice = session.setting_choice(row.setting);
+            let choice = settings::setting_choice(&session, row.setting);
             assert_eq!(choice.is_some(), lists_values, "{}: {knob}", about.id);
             let Some(choice) = choice else { continue };
             let options =

@@ -7,8 +7,8 @@ use super::tasks::apply;
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
 use faultline_lab::course::{COMPACT_CHARS_MAX, Course, CourseFile, Item, ItemKind, Progress};
-use faultline_lab::settings::Setting;
-use faultline_lab::{Command, Input, Session, library_scenario};
+use faultline_lab::settings::{self, Setting};
+use faultline_lab::{Command, Input, Session, library_scenario, playground};
 use serde_json::{Value, json};
 
 const KEY: &str = "goal/raft/two-leaders";
@@ -66,7 +66,7 @@ fn only_a_goal_that_is_reached_from_the_playgrounds_start_is_noted() {
     assert!(!Progress::default().note_opened(&course().items()[0]));
     let mut story = open(&library_scenario("raft", "leader-cut-off").expect("it is there"));
     go_to(&mut story, Time(700_000));
-    let goals = story.narration().expect("Raft has a playground").goals;
+    let goals = playground::narration_of(&story).expect("Raft has a playground").goals;
     assert!(goals.iter().any(|goal| goal.id == "two-leaders" && goal.is_reached));
     assert!(noted(&story).is_empty());
 }
@@ -74,9 +74,10 @@ fn only_a_goal_that_is_reached_from_the_playgrounds_start_is_noted() {
 #[test]
 fn a_receipt_has_the_settings_and_the_shown_branch_up_to_the_goal() {
     let session = two_leaders();
-    let [knobs, _] = session.knob_settings();
+    let [knobs, _] = settings::knob_settings(&session);
     let servers = knobs.iter().find(|row| row.setting == Setting::Knob("servers"));
-    let mut session = open(&session.with_setting(servers.expect("a knob"), 7).expect("allowed"));
+    let mut session =
+        open(&settings::with_setting(&session, servers.expect("a knob"), 7).expect("allowed"));
     for (time, node) in [(800_000, 6), (50_000, 5), (1_500_000, 4)] {
         go_to(&mut session, Time(time));
         apply(&mut session, Command::Intervene(Input::Crash { node: NodeId(node) }));

@@ -9,7 +9,7 @@ use crate::support::random_commands::{apply, open, random_input, sandbox};
 use faultline_kernel::{KeyedRng, NodeId, RngPurpose};
 use faultline_lab::picture::animation::{Animator, SPEED_MAX, Whereabouts, whereabouts};
 use faultline_lab::picture::{Picture, Point, Subject, partition};
-use faultline_lab::playground::Follower;
+use faultline_lab::playground::{self, Follower};
 use faultline_lab::{Command, Input, Scenario, Session, protocols};
 
 const FRAME_SECONDS: f32 = 0.06;
@@ -164,7 +164,7 @@ fn watch(name: &str, scenario: &Scenario, stage: Point, seed: u64) -> (Vec<Strin
     }
     let mut viewer = Viewer::new(session, stage);
     viewer.watch(None);
-    let buttons = viewer.session.narration().filter(|_| !viewer.session.has_story());
+    let buttons = playground::narration_of(&viewer.session).filter(|_| !viewer.session.has_story());
     if let Some(button) = buttons.and_then(|it| it.buttons.into_iter().next()) {
         apply(&mut viewer.session, Command::Intervene(button.input.clone()));
         (0..3).for_each(|_| viewer.watch(Some(&button.input)));

@@ -2,7 +2,7 @@
 
 use super::stories_in_motion::story;
 use crate::support::random_commands::open;
-use faultline_lab::{NodeId, Scenario, link, protocols};
+use faultline_lab::{NodeId, Scenario, link, protocols, request_form};
 
 #[test]
 fn a_link_with_an_impossible_size_has_a_nearest_one_in_its_own_protocol() {
@@ -47,9 +47,9 @@ fn a_run_is_played_only_until_a_role_that_a_node_can_take_on() {
 #[cfg(not(feature = "selection"))]
 fn the_form_refuses_a_domain_name_with_an_empty_part() {
     let session = story("dns", "none");
-    let mut form = session.request_forms().swap_remove(0);
+    let mut form = request_form::all(&session).swap_remove(0);
     for (name, is_valid) in [("a..b", false), (".org", false), ("a.b", true), ("org", true)] {
         name.clone_into(&mut form.fields[0].text);
-        assert_eq!(session.fill_in_request(NodeId(0), &form).is_ok(), is_valid, "{name}");
+        assert_eq!(request_form::fill_in(&session, NodeId(0), &form).is_ok(), is_valid, "{name}");
     }
 }

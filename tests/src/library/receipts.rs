@@ -7,6 +7,7 @@ use crate::support::library_scenarios::scenarios;
 use crate::support::random_commands::open;
 use faultline_kernel::{Span, Time};
 use faultline_lab::course::{Course, Grade, Gradebook, Item, Progress, Receipt, Solution};
+use faultline_lab::results::story_result;
 use faultline_lab::{Command, Input, Scenario, Session, StoryPhase, Tempo};
 use serde_json::{Value, json};
 
@@ -17,7 +18,7 @@ pub(super) fn course_of(scenario: &Scenario) -> Course {
 
 pub(super) fn progress_of(session: &Session) -> Progress {
     let mut progress = Progress::default();
-    progress.note(&session.story_result().expect("it has a story"));
+    progress.note(&story_result::of_session(session).expect("it has a story"));
     progress
 }
 
@@ -41,7 +42,7 @@ pub(super) fn forged(course: &Course, record: &Value) -> String {
 /// A record in which this stands as the solution of the task of the first item.
 pub(super) fn claiming(course: &Course, solution: &Value) -> Value {
     let story = course.items()[0].scenario().expect("it opens").expect("it is a story");
-    let mut result = open(&story).story_result().expect("it has steps");
+    let mut result = story_result::of_session(&open(&story)).expect("it has steps");
     result.tasks[0].solution = Some(Solution::default());
     let mut progress = Progress::default();
     progress.note(&result);
@@ -116,7 +117,12 @@ fn flaws(scenario: &Scenario, solution: &[Value], near_miss: &[Value]) -> Vec<St
     for (name, story, interventions) in misses {
         let mut session = at_task(&story);
         attempt(&mut session, interventions);
-        assert_eq!(session.story_result().map(|it| it.score()), Some(0), "{}", story.title);
+        assert_eq!(
+            story_result::of_session(&session).map(|it| it.score()),
+            Some(0),
+            "{}",
+            story.title
+        );
         receipts.push((name, false, forged(&course, &claiming(&course, &claim(&session)))));
     }
     let mut book = Gradebook::new(course).expect("its protocol is there");
@@ -155,7 +161,7 @@ fn a_story_with_a_task_keeps_its_key_and_its_points_in_the_link_of_a_reader() {
         apply(&mut session, Command::Intervene(Input::Hold { on: false }));
         let link = faultline_lab::link::decode(&session.fragment()).expect("it is sound");
         assert_eq!(Item::story_or_own(link.clone()).as_ref(), Ok(&item), "{id}");
-        let result = open(&link).story_result().expect("it has a story");
+        let result = story_result::of_session(&open(&link)).expect("it has a story");
         assert_eq!((&result.key, result.max()), (&id, item.points()));
     }
 }
@@ -164,7 +170,7 @@ fn a_story_with_a_task_keeps_its_key_and_its_points_in_the_link_of_a_reader() {
 #[test]
 fn every_story_of_the_library_has_a_digest_of_its_own_for_each_question_and_task() {
     for (id, scenario) in scenarios().into_iter().filter(|(_, it)| !it.is_swarm()) {
-        let Some(mut result) = open(&scenario).story_result() else { continue };
+        let Some(mut result) = story_result::of_session(&open(&scenario)) else { continue };
         result.questions.iter_mut().for_each(|question| question.chosen = Some(0));
         result.tasks.iter_mut().for_each(|task| task.solution = Some(Solution::default()));
         let mut progress = Progress::default();

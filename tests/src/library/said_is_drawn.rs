@@ -9,8 +9,8 @@ use crate::support::random_commands;
 use crate::support::random_commands::{open, settle};
 use faultline_kernel::{KeyedRng, NodeId, RngPurpose, Span, Value};
 use faultline_lab::picture::{Colour, Explanation, Paint, Picture, Point, Rect, Shape, Subject};
-use faultline_lab::playground::SentenceRow;
-use faultline_lab::{Command, Input, Session, library_scenario, protocols};
+use faultline_lab::playground::{self, SentenceRow};
+use faultline_lab::{Command, Input, Session, library_scenario, protocols, why};
 
 /// The stages of a desktop, a frame of 700 pixels and a phone.
 const STAGES: [Point; 3] =
@@ -27,7 +27,7 @@ fn random_input(session: &Session, rng: &mut KeyedRng) -> Input {
     let mut nodes: Vec<NodeId> = session.scene().nodes.iter().map(|node| node.id).collect();
     let absent = session.absent_nodes();
     nodes.retain(|node| !absent.contains(node));
-    let waiting = session.inboxes().into_iter().flat_map(|inbox| inbox.messages);
+    let waiting = playground::inboxes_of(session).into_iter().flat_map(|inbox| inbox.messages);
     let deliveries: Vec<Input> = waiting.filter_map(|message| message.deliver).collect();
     let node = pick(rng, &nodes);
     match rng.below(12) {
@@ -39,7 +39,9 @@ fn random_input(session: &Session, rng: &mut KeyedRng) -> Input {
         6 => Input::Loss { ppm: 200_000 },
         7 => session.step_by_step_switch(),
         _ if !deliveries.is_empty() => pick(rng, &deliveries),
-        _ => pick(rng, &session.narration().expect("it is a playground").buttons).input,
+        _ => {
+            pick(rng, &playground::narration_of(session).expect("it is a playground").buttons).input
+        }
     }
 }
 
@@ -133,7 +135,7 @@ fn misplaced(picture: &Picture) -> Vec<String> {
 
 fn flaws(session: &Session, sentence: &SentenceRow, size: Point) -> Vec<String> {
     let (picture, explanation) = (session.picture(size), sentence.explanation());
-    let diagram = session.sequence_diagram(&explanation, Point::new(size.x, 260.0));
+    let diagram = why::sequence_diagram(session, &explanation, Point::new(size.x, 260.0));
     let mut missing = missing_state(session, &picture, &explanation);
     let events = explanation.events.iter().filter(|event| !diagram.events.contains(event));
     missing.extend(events.map(|event| format!("event {event}")));
@@ -169,7 +171,7 @@ fn flaws_of_session(protocol: &str, seed: u64) -> Vec<String> {
                 session.moment().time + Span::millis(pick(&mut rng, &[3, 14, 45, 120, 400]));
             go_to(&mut session, until);
         }
-        let narration = session.point_at_narration().expect("it is a playground");
+        let narration = playground::point_at_narration(&mut session).expect("it is a playground");
         let sentence = narration.explanation.expect("every moment is explained");
         for size in STAGES {
             let place = format!(
@@ -244,7 +246,8 @@ fn an_adopted_value_is_credited_to_an_acceptor_whose_report_has_arrived() {
         let until = session.moment().time + Span::millis(90);
         go_to(&mut session, until);
     }
-    let line = session.journal().into_iter().find(|it| it.reason.contains("reported that"));
+    let line =
+        playground::journal_of(&session).into_iter().find(|it| it.reason.contains("reported that"));
     let reason = line.expect("the rival adopts the value").reason;
     assert!(!reason.contains("Acceptor 1"), "{reason}");
 }

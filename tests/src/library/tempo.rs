@@ -7,7 +7,7 @@ use crate::support::random_commands::{apply, open, sandbox};
 use faultline_kernel::{NodeId, Span};
 use faultline_lab::picture::animation::{Animator, Whereabouts, whereabouts};
 use faultline_lab::picture::{Picture, Subject};
-use faultline_lab::playground::Follower;
+use faultline_lab::playground::{self, Follower};
 use faultline_lab::{Command, Input, Session};
 
 const FRAME_SECONDS: f32 = 1.0 / 60.0;
@@ -22,7 +22,7 @@ fn playground(protocol: &str) -> Session {
 }
 
 fn first_button(session: &Session) -> Input {
-    session.narration().unwrap().buttons.remove(0).input
+    playground::narration_of(session).unwrap().buttons.remove(0).input
 }
 
 /// The seconds from an action to the first frame that shows what is wanted.

@@ -4,7 +4,7 @@ use super::tours::{STAGE, scripts, tours};
 use crate::support::random_commands::{open, settle};
 use crate::support::reading::{at_step, intervene, state};
 use faultline_lab::captions::{ReaderState, Telling, what_if_start};
-use faultline_lab::playground::Tone;
+use faultline_lab::playground::{self, Tone};
 use faultline_lab::{
     Command, Condition, Input, NodeId, Scenario, Session, TaskState, Tempo, Time, link, script,
 };
@@ -147,7 +147,7 @@ fn a_what_if_is_not_blamed_for_an_earlier_violation() {
     let text = "primarybackup primary n1, backups n2 n3, view service M\nset asynchronous\n\
         set local_reads\nwait 500ms\nwrite x=1 at n1\n  update to n3 is late\nread x at n3\n> Old.";
     let mut session = at_step(&script::play(text).into_scenario().unwrap(), 0);
-    let tone = |it: &Session| it.narration().unwrap().explanation.unwrap().tone;
+    let tone = |it: &Session| playground::narration_of(it).unwrap().explanation.unwrap().tone;
     assert_eq!(tone(&session), Tone::Broken);
     intervene(&mut session, Input::Crash { node: N1 });
     play_on(&mut session);

@@ -6,6 +6,7 @@ use super::tasks::{at_task, attempt, attempts, flaws, with_exercise};
 use crate::parallel::on_all_cores;
 use crate::support::library_scenarios::scenarios;
 use crate::support::random_commands::open;
+use faultline_lab::results::story_result;
 use faultline_lab::writing::{WrittenDown, write_down};
 use faultline_lab::{Scenario, script};
 use serde_json::{Value, json};
@@ -60,7 +61,7 @@ fn check(story: &Scenario) -> Result<(), String> {
     before.iter().zip(&after).try_for_each(|(one, other)| same(one, other))?;
     let reworded = text.replace("\nask ", "\nask Well: ").replace("\n  - No", "\n  - Oh, no");
     let [before, after] = [story, &played(&reworded)?].map(|story| {
-        let result = open(story).story_result().expect("it has a story");
+        let result = story_result::of_session(&open(story)).expect("it has a story");
         (result.key, result.identity.outline, result.identity.numbers)
     });
     same(&before, &after)

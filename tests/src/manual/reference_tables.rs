@@ -4,6 +4,7 @@ use super::pages::{blocks, pages, read};
 use super::sources::{constants, number, source_of, strings};
 use super::tables::{code_in, names, row, rows_under, set, tables, tables_under};
 use faultline_lab::course::{CourseFile, Progress, Solution, ready_courses};
+use faultline_lab::results::story_result;
 use faultline_lab::{Session, link, playground};
 use faultline_wasm::frame_message::FRAME_FEATURES;
 use faultline_wasm::host_message::{self, HostFieldValue, MessageToHost};
@@ -88,7 +89,7 @@ fn every_message_to_a_host_is_listed_with_its_fields() {
 fn every_message_about_results_is_listed_with_its_fields() {
     let [to_host, from_host] = &tables_under(MESSAGES, "Results")[..] else { panic!("two tables") };
     assert_eq!(names(from_host), set(RESULT_FEATURES));
-    let mut result = session().story_result().expect("it has a story");
+    let mut result = story_result::of_session(&session()).expect("it has a story");
     (result.ended, result.questions[0].right) = (true, Some(0));
     result.tasks[0].solution = Some(Solution::default());
     let mut messages = result_message::changes(None, &result);

@@ -5,7 +5,7 @@ use crate::parallel::on_all_cores;
 use crate::support::chaos_scenarios::{self, CLUSTER_SIZES, UNTIL};
 use crate::support::run_outcome::{count_notes, fault, has_leader_at_end, serves_after_faults};
 use faultline_lab::chaos::with_clients;
-use faultline_lab::{HeadlessRun, Scenario};
+use faultline_lab::{HeadlessRun, Scenario, client_history};
 use faultline_sim::EventKind;
 use std::fmt;
 use std::time::Duration;
@@ -180,7 +180,7 @@ impl NightlyCounts {
         recording.record_clients();
         recording.play_until(UNTIL);
         self.histories = 1;
-        match recording.check_clients(STEPS) {
+        match client_history::check_clients(&recording, STEPS) {
             Ok(None) => {}
             Ok(Some(found)) => {
                 self.wrong = 1;

@@ -5,7 +5,9 @@ use crate::parallel::{first_number, on_all_cores};
 use crate::support::iterations::{all_iterations, iterations, print_result};
 use faultline_kernel::{KeyedRng, RngPurpose, Span, Time};
 use faultline_lab::chaos::{ALL_FAULTS, RAPID_FAULTS, chaos_with, with_clients};
-use faultline_lab::{BrokenProperty, Error, HeadlessRun, Input, NodeId, Scenario, link};
+use faultline_lab::{
+    BrokenProperty, Error, HeadlessRun, Input, NodeId, Scenario, client_history, link,
+};
 use faultline_sim::{EventKind, ScheduledInput, Workload};
 
 /// Faults for three seconds; after that, and after the last requests of chaos, there is time for
@@ -190,7 +192,7 @@ fn check_clients(scenario: &Scenario, steps: u64) -> Result<Option<BrokenPropert
     let mut recording = HeadlessRun::begin(scenario, false).expect("chaos is a sound scenario");
     recording.record_clients();
     recording.first_broken(CLIENTS_END).expect("it is short enough");
-    recording.check_clients(steps)
+    client_history::check_clients(&recording, steps)
 }
 
 /// Clients that write and read the same two variables under faults.

@@ -5,7 +5,7 @@ use crate::parallel::on_all_cores;
 use crate::support::iterations::{iterations, print_result};
 use faultline_kernel::{NodeId, Span, Time};
 use faultline_lab::chaos::{ALL_FAULTS, RAPID_FAULTS, chaos_with, with_clients};
-use faultline_lab::{HeadlessRun, Input, Scenario, link};
+use faultline_lab::{HeadlessRun, Input, Scenario, client_history, link};
 use faultline_sim::ScheduledInput;
 use serde_json::json;
 
@@ -33,9 +33,9 @@ fn not_linearizable(scenario: &Scenario) -> Option<String> {
     let mut recording = HeadlessRun::begin(scenario, false).expect("it is sound");
     recording.record_clients();
     recording.first_broken(UNTIL).expect("it ends");
-    let lines = recording.history().1.len();
+    let lines = client_history::of_run(&recording).1.len();
     assert!(lines > 100, "{lines} lines are no quarrel");
-    let broken = recording.check_clients(STEPS).expect("it is decided");
+    let broken = client_history::check_clients(&recording, STEPS).expect("it is decided");
     broken.map(|broken| format!("{}: #{}", broken.text, link::encode(scenario)))
 }
 

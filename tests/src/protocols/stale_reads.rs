@@ -5,7 +5,7 @@ use crate::support::iterations::{all_iterations, print_result};
 use crate::support::run_outcome::{failure_link, violations};
 use faultline_kernel::{OpKind, Operation, Outcome, Time, Value};
 use faultline_lab::chaos::{ALL_FAULTS, RAPID_FAULTS, chaos_with, with_clients};
-use faultline_lab::{HeadlessRun, Input, Scenario};
+use faultline_lab::{HeadlessRun, Input, Scenario, client_history};
 use faultline_sim::{ClientEvent, ScheduledInput};
 use std::collections::BTreeMap;
 
@@ -105,7 +105,7 @@ fn check(scenario: &Scenario, property: &str) -> (bool, Option<String>) {
     let missed = match stale {
         Some(at) => (!is_reported(at)).then_some(at),
         None if broken.is_empty() && implies_linearizable => {
-            run.check_clients(STEPS).ok().flatten().map(|it| it.at)
+            client_history::check_clients(&run, STEPS).ok().flatten().map(|it| it.at)
         }
         None => None,
     };

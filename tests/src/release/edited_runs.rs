@@ -6,7 +6,7 @@ use crate::sessions::{execute, go_to, opened};
 use crate::{shared_runs, what_ifs};
 use faultline_lab::playground::gist::{has_senders_title, with_title};
 use faultline_lab::playground::other_actions::with_dropped_actions;
-use faultline_lab::playground::{ControlChange, start_scene};
+use faultline_lab::playground::{self, ControlChange, start_scene};
 use faultline_lab::tour::Tour;
 use faultline_lab::{Command, Input, NodeId, Scenario, Session, Span, Time, link};
 use serde_json::{Value, json};
@@ -79,8 +79,9 @@ fn changed_settings() -> Links {
     for (protocol, id, value) in CHANGES {
         let mut session = playground(protocol)?;
         act(&mut session, Input::request(NodeId(0), None))?;
-        let control = session.controls().into_iter().find(|control| control.id == id);
-        match session.control_change(&control.ok_or(id)?, value)? {
+        let control =
+            playground::controls_of(&session).into_iter().find(|control| control.id == id);
+        match playground::control_change(&session, &control.ok_or(id)?, value)? {
             ControlChange::Scenario(replay) => session = opened(*replay)?,
             ControlChange::Inputs(inputs) => execute(&mut session, Command::InterveneAll(inputs))?,
         }

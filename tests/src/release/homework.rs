@@ -4,6 +4,7 @@
 use crate::records::text;
 use crate::sessions::{execute, go_to, opened};
 use faultline_lab::course::{AssignmentCheck, Course, CourseFile, Progress, Receipt, StudentId};
+use faultline_lab::results::story_result;
 use faultline_lab::{Command, Scenario, Session, TaskState, Tempo, script};
 use serde_json::Value;
 use std::error::Error;
@@ -64,7 +65,8 @@ impl Student {
                 let answer = item.variant(&StudentId::new(STUDENTS[0].id)?)?.right_answer();
                 progress.note_answer(item, &item.variant(&id)?, &answer);
             } else if let Some(story) = item.scenario()?.filter(|story| story.script().is_some()) {
-                let result = solved(&story)?.story_result().ok_or("the script has no story")?;
+                let result =
+                    story_result::of_session(&solved(&story)?).ok_or("the script has no story")?;
                 progress.note_in_item(item, &result);
             } else {
                 progress.note_opened(item);

@@ -4,8 +4,10 @@ use crate::event_digests::{events, played};
 use crate::records::{Observed, Topic, at_least, number, text};
 use crate::sessions::{execute, go_to, opened};
 use faultline_lab::course::{Course, CourseFile, Gradebook, Item, Progress, Receipt};
-use faultline_lab::playground::{STARTS, goals_of};
-use faultline_lab::{Command, NodeId, ScheduledInput, Session, Span, Time, link, protocols};
+use faultline_lab::playground::{self, STARTS, goals_of};
+use faultline_lab::{
+    Command, NodeId, ScheduledInput, Session, Span, Time, link, protocols, settings,
+};
 use serde_json::{Value, json};
 use std::error::Error;
 use std::fs;
@@ -62,10 +64,10 @@ fn follow(start: &str, script: &Value) -> Result<Session, Box<dyn Error>> {
     let mut session = opened(link::decode(start)?)?;
     let mut unset = script["set"].as_object().cloned().unwrap_or_default();
     while !unset.is_empty() {
-        let mut controls = session.controls().into_iter();
+        let mut controls = playground::controls_of(&session).into_iter();
         let next = controls.find_map(|it| Some((unset.remove(it.id)?.as_u64()?, it.row)));
         let (value, row) = next.ok_or("a control is missing")?;
-        session = opened(session.with_setting(&row, value)?)?;
+        session = opened(settings::with_setting(&session, &row, value)?)?;
     }
     for step in script["steps"].as_array().into_iter().flatten() {
         if let Some(wait_ms) = step["wait_ms"].as_u64() {
@@ -74,7 +76,7 @@ fn follow(start: &str, script: &Value) -> Result<Session, Box<dyn Error>> {
         } else if let Some(node) = step["select"].as_str() {
             session.select(NodeId::parse(node));
         } else if let Some(id) = step["press"].as_str() {
-            let buttons = session.narration().ok_or("it has no playground")?.buttons;
+            let buttons = playground::narration_of(&session).ok_or("it has no playground")?.buttons;
             let button = buttons.into_iter().find(|it| it.id == id).ok_or("a button is missing")?;
             execute(&mut session, Command::Intervene(button.input))?;
         } else if step["do"].is_string() {

@@ -4,6 +4,7 @@
 use crate::homework::solve;
 use crate::sessions::{execute, go_to, opened};
 use faultline_lab::course::{Course, Progress, Receipt, StoryResult};
+use faultline_lab::results::story_result;
 use faultline_lab::tour::Tour;
 use faultline_lab::{Command, Tempo, script};
 use std::error::Error;
@@ -86,5 +87,5 @@ fn played(tour: Tour, index: usize) -> Result<StoryResult, Box<dyn Error>> {
     if !script::plan(tour.scripts[index]).solutions.is_empty() {
         solve(&mut session, tour.scripts[index])?;
     }
-    Ok(session.story_result().ok_or("the script has no story")?)
+    Ok(story_result::of_session(&session).ok_or("the script has no story")?)
 }

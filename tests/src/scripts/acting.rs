@@ -6,6 +6,7 @@ use crate::support::reading::{at_step, intervene, state, watch};
 use faultline_kernel::NodeId;
 use faultline_lab::captions::Telling;
 use faultline_lab::moves::{self, Reaction};
+use faultline_lab::results::story_result;
 use faultline_lab::script::RemarkKind::{Error, Fails, Warning};
 use faultline_lab::{Command, Input, Scenario, TaskState, open_task};
 
@@ -131,7 +132,7 @@ fn a_task_can_be_tried_any_number_of_times_and_its_solution_can_be_replayed() {
     assert_eq!(state(&session), TaskState::Open);
     intervene(&mut session, crash(0));
     assert_eq!(watch(&mut session), TaskState::Done);
-    let solution = session.story_result().unwrap().tasks.remove(0).solution.unwrap();
+    let solution = story_result::of_session(&session).unwrap().tasks.remove(0).solution.unwrap();
     assert_eq!(solution.replay(&scenario, 0, &mut 100_000).err(), None);
     let mut shared = open(&Scenario::from_json(&session.scenario().to_json()).unwrap());
     shared.tell_story();
@@ -145,7 +146,7 @@ fn a_clicker_shows_the_solution_and_that_earns_nothing() {
     assert!(session.turn_page(true).unwrap());
     assert_eq!(state(&session), TaskState::Done);
     assert_eq!(session.task().unwrap().shown_moves.unwrap(), "Crash B and C.");
-    assert_eq!(session.story_result().unwrap().tasks[0].solution, None);
+    assert_eq!(story_result::of_session(&session).unwrap().tasks[0].solution, None);
     assert!(!session.turn_page(true).unwrap(), "the story has ended");
 }
 
@@ -171,7 +172,10 @@ fn a_slider_plays_the_script_again_and_the_story_keeps_its_own_run() {
     session.apply(Command::ReturnToStory).unwrap();
     settle(&mut session);
     assert_eq!(session.scenario(), before);
-    assert!(session.story_result().unwrap().tasks.is_empty(), "no receipt could prove it");
+    assert!(
+        story_result::of_session(&session).unwrap().tasks.is_empty(),
+        "no receipt could prove it"
+    );
     only_remark(&format!("{SLIDER}solution set fanout = 1"), Fails, 9);
     only_remark(&format!("{SLIDER}solution crash n2"), Error, 9);
 }

@@ -2,7 +2,7 @@
 
 use super::{holds, run};
 use faultline_lab::script;
-use faultline_lab::{Input, NodeId, Session, protocols};
+use faultline_lab::{Input, NodeId, Session, protocols, request_form};
 use faultline_sim::{EventKind, LossReason};
 
 pub(super) fn example(protocol: &str) -> &'static str {
@@ -44,8 +44,9 @@ fn every_request_of_the_form_has_a_line_that_sends_the_same() {
         let start = example(about.id).lines().next().expect("it has a first line");
         let scenario = faultline_lab::Scenario::plain(about.id, 1).expect("it exists");
         let session = Session::open(scenario).expect("it is sound");
-        for form in session.request_forms() {
-            let (input, _) = session.fill_in_request(NodeId(0), &form).expect("it is an example");
+        for form in request_form::all(&session) {
+            let (input, _) =
+                request_form::fill_in(&session, NodeId(0), &form).expect("it is an example");
             let Input::Request { request: Some(request), .. } = &input else { panic!("{input:?}") };
             // Sessions of clients are left to scenario files.
             if ["client", "register"].iter().any(|key| request.get(key).is_some()) {

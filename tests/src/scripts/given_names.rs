@@ -4,7 +4,7 @@ use crate::parallel::for_each_on_all_cores;
 use crate::support::library_scenarios::sampled_scenarios;
 use faultline_lab::lower_views::{self, TableCell};
 use faultline_lab::picture::{Picture, Point, Shape};
-use faultline_lab::{Command, NodeId, Scenario, Session, Time, protocols};
+use faultline_lab::{Command, NodeId, Scenario, Session, Time, playground, protocols};
 use std::collections::BTreeSet;
 
 const NAMES: [&str; 12] = [
@@ -64,7 +64,7 @@ pub(super) fn all_texts(session: &Session) -> Vec<String> {
     texts.extend(of_nodes.chain(of_messages).flatten().flat_map(|row| [row.label, row.value]));
     let events = scene.moment.events;
     texts.extend(session.events(events.saturating_sub(200)..events).into_iter().map(|it| it.text));
-    texts.extend(session.narration().map(|narration| narration.text()));
+    texts.extend(playground::narration_of(session).map(|narration| narration.text()));
     texts
 }
 

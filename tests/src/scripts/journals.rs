@@ -2,7 +2,7 @@
 
 use super::holds;
 use faultline_lab::HeadlessRun;
-use faultline_lab::playground::Journal;
+use faultline_lab::playground::{self, Journal};
 
 /// The journal of a script whose lines are separated by semicolons.
 #[track_caller]
@@ -68,7 +68,7 @@ fn a_leader_that_has_not_stepped_down_was_not_disrupted() {
         holds("raft A B C\nA times out\ncut A from C\nC times out\nexpect 2 leaders\n> Two lead.");
     let mut run = HeadlessRun::begin(&scenario, true).expect("it is sound");
     run.play_until(scenario.steps[0].at_us);
-    let text = run.narration().expect("it has a playground").text();
+    let text = playground::narration_at_end(&run).expect("it has a playground").text();
     assert!(text.contains("two leaders") && !text.contains("disrupted"), "{text}");
 }
 

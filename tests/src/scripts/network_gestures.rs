@@ -6,7 +6,8 @@ use crate::support::reading::{at_step, intervene, watch};
 use faultline_kernel::NodeId;
 use faultline_lab::moves::Reaction::{Complete, Partial, Wrong};
 use faultline_lab::moves::{self, Reaction};
-use faultline_lab::{Command, Input, Session, TaskState, Time};
+use faultline_lab::results::story_result;
+use faultline_lab::{Command, Input, Session, TaskState, Time, playground};
 
 const LEADER: &str = "raft A B C D E\nA times out\n";
 
@@ -86,7 +87,7 @@ fn a_gesture_with_several_inputs_is_one_move_also_in_a_receipt() {
     assert_eq!(left(&session), Some(1));
     intervene(&mut session, Input::Crash { node: node(b'A') });
     assert_eq!(watch(&mut session), TaskState::Done);
-    let solution = session.story_result().unwrap().tasks.remove(0).solution.unwrap();
+    let solution = story_result::of_session(&session).unwrap().tasks.remove(0).solution.unwrap();
     assert_eq!(solution.replay(&scenario, 0, &mut 100_000).err(), None);
 }
 
@@ -95,7 +96,7 @@ fn the_journal_says_how_the_reader_has_changed_the_sides() {
     let mut session = open(&sandbox("raft"));
     session.apply(Command::RunTo(Time(100_000))).unwrap();
     settle(&mut session);
-    let last_line = |session: &Session| session.journal().pop().unwrap().text;
+    let last_line = |session: &Session| playground::journal_of(session).pop().unwrap().text;
     intervene(&mut session, cut_link(b"BC", false));
     for (given, line) in [
         ("CD", "You cut n3 and n4 off from the others."),

@@ -4,7 +4,7 @@ use super::given_names::session_at;
 use super::holds;
 use faultline_lab::many_runs::ManyRuns;
 use faultline_lab::metrics::measure;
-use faultline_lab::settings::Setting;
+use faultline_lab::settings::{self, Setting};
 use faultline_lab::{Command, Input, NodeId, Scenario, Session, Span, Time, script};
 
 fn gossip(settings: &str) -> Scenario {
@@ -17,9 +17,12 @@ fn residue(scenario: &Scenario, until: Time) -> f64 {
 }
 
 fn changed(session: &Session, setting: Setting, value: u64) -> Scenario {
-    let mut rows = session.knob_settings().concat().into_iter().chain(session.other_settings());
+    let mut rows = settings::knob_settings(session)
+        .concat()
+        .into_iter()
+        .chain(settings::other_settings(session));
     let row = rows.find(|row| row.setting == setting).expect("there is such a setting");
-    session.with_setting(&row, value).expect("it can be played")
+    settings::with_setting(session, &row, value).expect("it can be played")
 }
 
 #[test]

@@ -3,6 +3,7 @@
 use super::{holds, run};
 use faultline_lab::drawing::{Medium, steps_as_json};
 use faultline_lab::picture::Point;
+use faultline_lab::results::story_result;
 use faultline_lab::{Command, Input, NodeId, Scenario, Session, script};
 
 pub(super) fn at_step(scenario: &Scenario, step: usize) -> Session {
@@ -89,7 +90,7 @@ fn a_task_is_solved_with_the_timers_running() {
     for _ in 0..3_000 {
         session.tick(16.0);
     }
-    let result = session.story_result().expect("it has a story");
+    let result = story_result::of_session(&session).expect("it has a story");
     assert!(result.tasks[0].solution.is_some());
 }
 
@@ -105,7 +106,7 @@ fn the_goal_no_leader_is_reached_only_when_no_running_server_leads() {
         for _ in 0..300 {
             session.tick(16.0);
         }
-        let result = session.story_result().expect("it has a story");
+        let result = story_result::of_session(&session).expect("it has a story");
         assert_eq!(result.tasks[0].solution.is_some(), is_solved);
     }
 }

@@ -2,6 +2,7 @@
 
 use super::{holds, only_remark, unsolved};
 use faultline_kernel::NodeId;
+use faultline_lab::results::story_result;
 use faultline_lab::script::{self, Continuation, LineKind, RemarkKind};
 use faultline_lab::{Scenario, Session};
 use serde_json::json;
@@ -19,7 +20,7 @@ fn a_reworded_title_question_or_answer_keeps_its_results_with_known_as() {
             "raft A B C\ntitle {title}\nask {question}\n- A if A is leader\n- {answer}\nA times out"
         );
         let session = Session::open(holds(&text)).expect("it is sound");
-        session.story_result().expect("it has a story").identity
+        story_result::of_session(&session).expect("it has a story").identity
     };
     let first = identity("Votes", "Who wins?", "Nobody");
     let reworded = identity(

@@ -2,9 +2,9 @@
 
 use super::given_names::{drawn, session_at};
 use super::holds;
-use faultline_lab::Session;
 use faultline_lab::drawing::STAGE_SIZE;
 use faultline_lab::picture::{Colour, Shape, Subject};
+use faultline_lab::{Session, playground};
 
 /// The end of a script, whose lines are separated by semicolons, as a playground shows it.
 #[track_caller]
@@ -22,7 +22,7 @@ fn end_of(lines: &str, view: &'static str) -> Session {
 fn assert_says(lines: &str, view: &'static str, wanted: &[&str], unwanted: &[&str]) {
     let session = end_of(lines, view);
     let texts = drawn(session.picture(STAGE_SIZE)).join(" ")
-        + &session.narration().expect("it has a playground").text();
+        + &playground::narration_of(&session).expect("it has a playground").text();
     assert!(wanted.iter().all(|text| texts.contains(text)), "{lines}: {texts}");
     assert!(!unwanted.iter().any(|text| texts.contains(text)), "{lines}: {texts}");
 }
@@ -141,7 +141,9 @@ fn a_wrong_read_leaves_no_mark_on_the_right_one_after_it() {
         format!("{fooled};read x at Ann;  reply from C is lost;expect the answer is 1");
     let look = |lines| {
         let mut session = end_of(lines, "");
-        let said = session.point_at_narration().and_then(|it| it.explanation).expect("it is told");
+        let said = playground::point_at_narration(&mut session)
+            .and_then(|it| it.explanation)
+            .expect("it is told");
         let marks = session.picture(STAGE_SIZE).marks;
         let count = marks.iter().filter(|mark| mark.subject == Subject::Violation).count();
         (said.text.starts_with("Earlier"), said.short.is_some(), count)

@@ -4,7 +4,7 @@ use super::given_names::{all_texts, drawn, session_at};
 use faultline_lab::drawing::{STAGE_SIZE, StoryDrawing, StoryOptions, Theme};
 use faultline_lab::lower_views::{self, TableCell};
 use faultline_lab::picture::Shape;
-use faultline_lab::{Session, library_scenario, script};
+use faultline_lab::{Session, library_scenario, playground, script};
 
 /// The end of a script, whose lines are separated by semicolons.
 pub(super) fn end_of(lines: &str) -> Session {
@@ -121,7 +121,7 @@ fn two_chosen_values_come_first_and_an_ignored_promise_is_not_called_forgotten()
             "paxos proposers P Q, acceptors A B C;set {knob};propose red at P;  Accept is late;\
              propose blue at Q;{fault};deliver;expect a violation"
         ));
-        let sentences = session.narration().expect("it has a playground").sentences;
+        let sentences = playground::narration_of(&session).expect("it has a playground").sentences;
         assert_eq!([sentences[0].id, sentences[1].id], ["two-values", reason]);
     }
 }

@@ -1,8 +1,8 @@
 //! A wait ends with its request, and one that is not served is never a short wait.
 
 use super::holds;
-use faultline_lab::metrics::measure;
-use faultline_lab::{Command, Session, Time, library_scenario};
+use faultline_lab::metrics::{self, measure};
+use faultline_lab::{Command, Session, Time, comparison, library_scenario};
 
 /// The mean wait, the longest wait and the longest time without an answer, in milliseconds.
 fn waits(script: &str, mean: &str) -> [Option<f64>; 3] {
@@ -86,7 +86,7 @@ fn the_chart_and_the_comparison_have_no_short_wait_for_a_refusal() {
     let mut session = Session::open(scenario).expect("it is valid");
     session.apply(Command::RunTo(end)).expect("it can be played");
     while session.work(100_000) {}
-    let chart = session.metric_over_time("latency_ms").expect("it can be shown over time");
+    let chart = metrics::over_time(&session, "latency_ms").expect("it can be shown over time");
     assert_eq!(Vec::from_iter(chart.values.into_iter().flatten()), [20.0]);
-    assert_eq!(session.cost().median_wait.map(|wait| wait.0), Some(20_000));
+    assert_eq!(comparison::cost(&session).median_wait.map(|wait| wait.0), Some(20_000));
 }

@@ -2,7 +2,9 @@
 
 use super::{ask, read};
 use faultline_lab::ask::{Question, Situation, Verdict, start_warning};
-use faultline_lab::{Error, HeadlessRun, Scenario, ScenarioFile, Time, library, library_scenario};
+use faultline_lab::{
+    Error, HeadlessRun, Scenario, ScenarioFile, Time, library, library_scenario, playground,
+};
 use serde_json::{Value, json};
 
 fn text_of(name: &str) -> String {
@@ -88,7 +90,7 @@ fn a_ballot_whose_only_vote_was_overwritten_can_be_needed() {
 fn a_value_that_is_chosen_from_the_start_is_called_chosen() {
     let mut run = HeadlessRun::begin(&file("chosen-but-not-said"), true).expect("it is sound");
     run.play_until(Time::ZERO);
-    let said = run.narration().expect("Paxos has a playground").sentences;
+    let said = playground::narration_at_end(&run).expect("Paxos has a playground").sentences;
     assert!(said[0].text.contains("blue is chosen"), "{}", said[0].text);
     assert_eq!(facts("chosen-but-not-said", Question::Values)["chosen"], "blue");
 }

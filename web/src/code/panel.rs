@@ -14,7 +14,7 @@ use crate::base::words;
 use crate::browser::crash_guard::CrashGuard;
 use crate::opening::local_files;
 use faultline_lab::code::{self, Finding, Workload};
-use faultline_lab::{Error, Moment};
+use faultline_lab::{Error, Moment, settings};
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use std::rc::Rc;
@@ -250,7 +250,7 @@ impl CodePanel {
         let epoch = ctx.props().view_version.epoch;
         ctx.props().lab.read(|session| {
             let branch = session.branches().iter().find(|it| it.current).map_or(0, |it| it.id);
-            let run = Some((epoch, branch, session.intervention_count()));
+            let run = Some((epoch, branch, settings::intervention_count(session)));
             if std::mem::replace(&mut self.checked, run) == run {
                 return;
             }

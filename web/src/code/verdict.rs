@@ -9,7 +9,7 @@ use crate::browser::clock::now_ms;
 use crate::views::evidence::EvidenceFigure;
 use faultline_lab::Error;
 use faultline_lab::code::{self, Checker, Fault, Finding, Report, Validity, Workload};
-use faultline_lab::settings::SettingRow;
+use faultline_lab::settings::{self, SettingRow};
 use yew::html::Scope;
 use yew::prelude::*;
 
@@ -135,9 +135,9 @@ fn faults(session: &Session) -> String {
         let fault = row.name.trim_end_matches('.');
         words::say("page-code-fault", &[("fault", fault.into()), ("time", time.into())])
     };
-    let rows = session.intervention_settings().into_iter().take(FAULTS_NAMED);
+    let rows = settings::intervention_settings(session).into_iter().take(FAULTS_NAMED);
     let Some(first) = words::join_sentences(rows.map(say).map(Some)) else { return String::new() };
-    let more = session.intervention_count().saturating_sub(FAULTS_NAMED);
+    let more = settings::intervention_count(session).saturating_sub(FAULTS_NAMED);
     words::say("page-code-faults", &[("faults", first.into()), ("more", more.into())])
 }
 

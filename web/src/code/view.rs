@@ -6,13 +6,12 @@ use super::store::{ENTRIES_MAX, NotKept};
 use super::{Props, exercise, files, kept, log, reference};
 use crate::actions::course_place;
 use crate::actions::user_actions::{Panel, UserAction};
-use crate::base::lab::Session;
 use crate::base::words;
 use crate::browser::persistence::{UnlessPersistent, reminder};
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::shared_widgets::close_button;
 use faultline_lab::code::{self, Exercise, Search, Workload};
-use faultline_lab::settings::{Setting, SettingRow};
+use faultline_lab::settings::{self, Setting, SettingRow};
 use web_sys::HtmlSelectElement;
 use yew::html::Scope;
 use yew::prelude::*;
@@ -92,7 +91,7 @@ impl CodePanel {
         let option = |it: &Workload| {
             html! { <option selected={Some(*it) == self.workload}>{ it.name() }</option> }
         };
-        let mut rows = ctx.props().lab.read(Session::knob_settings).into_iter().flatten();
+        let mut rows = ctx.props().lab.read(settings::knob_settings).into_iter().flatten();
         let nodes = rows.find(|row| row.setting == Setting::Knob("nodes"));
         let shown = self.shows_files;
         html! {

@@ -9,8 +9,8 @@ use crate::base::lab::{Session, load_protocol};
 use crate::base::words;
 use crate::browser::clock::now_ms;
 use crate::browser::tab_title;
-use faultline_lab::Error;
 use faultline_lab::compare::{Chart, Choice, Comparison};
+use faultline_lab::{Error, other_protocol};
 use gloo::render::{AnimationFrame, request_animation_frame};
 use std::cell::Cell;
 use std::rc::Rc;
@@ -114,7 +114,7 @@ impl Component for Pane {
             (Msg::Load, _) => {
                 let mut needed = vec![lab.read(Session::protocol)];
                 if compares_protocols(&ctx.props().question) {
-                    let others = lab.read(Session::protocols_for_same_problem);
+                    let others = lab.read(other_protocol::protocols_for_same_problem);
                     needed.extend(others.into_iter().map(|(id, _)| id));
                 }
                 ctx.link().send_future(async move {

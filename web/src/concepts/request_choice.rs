@@ -1,10 +1,10 @@
 //! What the tool *Request* sends on the page of a concept: any request of the protocol.
 
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, NodeId, Session};
+use crate::base::lab::{Command, NodeId};
 use crate::base::words;
 use crate::state::lab_handle::LabHandle;
-use faultline_lab::{RequestField, RequestForm};
+use faultline_lab::{RequestField, RequestForm, request_form};
 use std::cell::RefCell;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -42,7 +42,7 @@ impl Component for RequestChoice {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
-        Self { forms: ctx.props().lab.read(Session::request_forms), chosen: None }
+        Self { forms: ctx.props().lab.read(request_form::all), chosen: None }
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
@@ -53,7 +53,7 @@ impl Component for RequestChoice {
         }
         let (lab, send) = (ctx.props().lab.clone(), &ctx.props().send);
         SEND.set(self.chosen.map(|form| self.forms[form].clone()).map(|form| {
-            send.reform(move |node| match lab.read(|it| it.fill_in_request(node, &form)) {
+            send.reform(move |node| match lab.read(|it| request_form::fill_in(it, node, &form)) {
                 Ok((input, _)) => UserAction::Do(Command::Intervene(input)),
                 Err(reason) => UserAction::Banner(Some(reason.to_string())),
             })

@@ -16,8 +16,8 @@ use crate::state::lab_handle::LabHandle;
 use crate::widgets::shared_widgets::open_playground;
 use crate::{code, glossary};
 use faultline_concepts::search::{Query, SearchTexts, Searchable};
-use faultline_lab::compare;
 use faultline_lab::internal::library::{aliases, aliases_of};
+use faultline_lab::{compare, other_protocol, settings};
 use std::rc::Rc;
 use std::sync::{Once, OnceLock};
 use wasm_bindgen::JsCast;
@@ -291,7 +291,7 @@ pub(crate) fn palette_entries(lab: &LabHandle, editable: bool) -> Vec<PaletteEnt
         let name = words::plain("page-run-until").replace('…', &text);
         PaletteEntry::new(name, UserAction::Do(Command::RunUntil(condition)))
     });
-    let settings = if editable { lab.read(Session::setting_names) } else { Vec::new() };
+    let settings = if editable { lab.read(settings::setting_names) } else { Vec::new() };
     let settings = settings.into_iter().map(|name| {
         let action = UserAction::ShowPanel(Some(Panel::Settings));
         PaletteEntry::in_group(&words::plain("page-settings"), &name, "", action)
@@ -311,7 +311,7 @@ fn comparisons(lab: &LabHandle) -> Vec<PaletteEntry> {
             UserAction::Ask(Some(choice.question())),
         )
     };
-    lab.read(Session::protocols_for_same_problem).into_iter().map(entry).collect()
+    lab.read(other_protocol::protocols_for_same_problem).into_iter().map(entry).collect()
 }
 
 /// *Write this down*, if it is offered.

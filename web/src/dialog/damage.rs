@@ -6,7 +6,7 @@ use crate::base::lab::{Command, NodeId};
 use crate::base::words;
 use crate::state::lab_handle::LabHandle;
 use crate::widgets::playback_controls::selected_index;
-use faultline_lab::{DamageForm, DamageRefusal, DamageValue};
+use faultline_lab::{DamageForm, DamageRefusal, DamageValue, damage_form};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
@@ -19,7 +19,7 @@ pub(super) struct Props {
 
 #[component]
 pub(super) fn DamageDialog(Props { lab, node, send }: &Props) -> Html {
-    let forms = use_memo(*node, |node| lab.read(|session| session.damage_forms(*node)));
+    let forms = use_memo(*node, |node| lab.read(|session| damage_form::forms_at(session, *node)));
     let (chosen, entered) = (use_state(|| 0_usize), use_state(|| None::<String>));
     let name = [("node", lab.names().of(*node).into())];
     let title = words::say("page-damage-title", &name);
@@ -28,7 +28,7 @@ pub(super) fn DamageDialog(Props { lab, node, send }: &Props) -> Html {
         return html! { <Modal {title} send={send.clone()}><p>{ text }</p></Modal> };
     };
     let value = (*entered).clone().unwrap_or_else(|| first_value(form));
-    let input = lab.read(|session| session.fill_in_damage(*node, form, &value));
+    let input = lab.read(|session| damage_form::fill_in(session, *node, form, &value));
     let remark = match input {
         Err(refusal) => refusal_text(refusal),
         Ok(_) if form.restarts => words::say("page-damage-restarts", &name),

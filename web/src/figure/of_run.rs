@@ -114,7 +114,9 @@ fn parts(props: &Props<'_>) -> Parts {
         }),
         sliders: sliders(lab.clone(), setup, send.clone()),
         run: opened_runs(),
-        scenario: Callback::from(move |()| Some(opened.read(Session::scenario_as_opened))),
+        scenario: Callback::from(move |()| {
+            Some(opened.read(|session| session.opened_scenario().clone()))
+        }),
         fragment: Callback::from(move |()| linked.read(Session::fragment)),
         send: send.clone(),
     }

@@ -4,14 +4,14 @@ use super::change::making::from_now_on;
 use super::setting_field::{input_of, width_class};
 use super::settings::SettingsProps;
 use crate::base::words;
-use faultline_lab::settings::SettingScope;
+use faultline_lab::settings::{self, SettingScope};
 use faultline_lab::{Bandwidth, LINK_KBPS_MAX, LINK_QUEUE_MAX};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// The field for the queue appears once there is a capacity.
 pub(super) fn view(props: &SettingsProps, part: SettingScope) -> Html {
-    let limit = props.lab.read(|session| session.bandwidth(part));
+    let limit = props.lab.read(|session| settings::bandwidth(session, part));
     let shown = limit.unwrap_or(Bandwidth::new(0, Bandwidth::DEFAULT_QUEUE));
     let field = |label: &str, value: u32, max: u32, set: fn(&mut Bandwidth, u32)| {
         let (lab, send) = (props.lab.clone(), props.send.clone());
@@ -22,7 +22,7 @@ pub(super) fn view(props: &SettingsProps, part: SettingScope) -> Html {
             let mut wanted = shown;
             set(&mut wanted, field.value_as_number() as u32);
             let limit = (wanted.kbps > 0).then_some(wanted);
-            let input = lab.read(|session| session.bandwidth_input(part, limit));
+            let input = lab.read(|session| settings::bandwidth_input(session, part, limit));
             let value = limit.map_or(words::plain("page-effect-unlimited"), |limit| {
                 let numbers = [("kbps", limit.kbps.into()), ("length", limit.queue.into())];
                 words::say("page-effect-limited", &numbers)

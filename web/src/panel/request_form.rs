@@ -1,11 +1,12 @@
 //! A form for a request of any kind to the selected node. It says as a sentence what will be asked.
 
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, NodeId, Session};
+use crate::base::lab::{Command, NodeId};
 use crate::base::node_names::NodeNames;
 use crate::base::words;
 use crate::state::lab_handle::LabHandle;
 use faultline_lab::RequestForm as Form;
+use faultline_lab::request_form;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -37,7 +38,7 @@ impl Component for RequestForm {
     type Properties = RequestFormProps;
 
     fn create(ctx: &Context<Self>) -> Self {
-        Self { forms: ctx.props().lab.read(Session::request_forms), chosen: 0 }
+        Self { forms: ctx.props().lab.read(request_form::all), chosen: 0 }
     }
 
     fn update(&mut self, _: &Context<Self>, msg: Msg) -> bool {
@@ -51,7 +52,7 @@ impl Component for RequestForm {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let RequestFormProps { lab, node, names, send } = ctx.props();
         let form = &self.forms[self.chosen];
-        let filled_in = lab.read(|session| session.fill_in_request(*node, form));
+        let filled_in = lab.read(|session| request_form::fill_in(session, *node, form));
         let (input, sentence, problem) = match filled_in {
             Ok((input, sentence)) => (Some(input), sentence, String::new()),
             Err(reason) => (None, String::new(), reason.to_string()),

@@ -7,13 +7,17 @@ use super::setting_field::SettingField;
 use super::settings_filter::{self, matches};
 use crate::actions::course_place::offers_solver;
 use crate::actions::user_actions::{Selection, UserAction};
-use crate::base::lab::{NodeId, Session};
+use crate::base::lab::NodeId;
 use crate::base::words;
 use crate::browser::chunk::chunk;
 use crate::browser::mount_page;
 use crate::state::lab_handle::LabHandle;
-use faultline_lab::Error;
-use faultline_lab::settings::{Setting, SettingRow, SettingScope};
+use faultline_lab::settings::{
+    Setting, SettingRow, SettingScope, intervention_settings, knob_settings, network_parts,
+    network_settings, other_settings, setting_choice, with_real_value, without_intervention,
+    without_part,
+};
+use faultline_lab::{Error, playground};
 use std::sync::Once;
 use yew::prelude::*;
 
@@ -88,14 +92,14 @@ impl Component for Settings {
             }
             Msg::Remove(row, place) => {
                 let changed = ctx.props().lab.read(|run| {
-                    Ok(making::replay_without(run, &row.name, run.without_intervention(place)?))
+                    Ok(making::replay_without(run, &row.name, without_intervention(run, place)?))
                 });
                 self.play_changed(ctx, Some(row.setting), changed);
             }
             Msg::RemovePart(part) => {
                 let changed = ctx.props().lab.read(|run| {
                     let headline = words::plain("page-effect-as-all");
-                    Ok(making::replay_as(run, headline, run.without_part(part)?))
+                    Ok(making::replay_as(run, headline, without_part(run, part)?))
                 });
                 self.play_changed(ctx, None, changed);
             }
@@ -106,10 +110,10 @@ impl Component for Settings {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let props = ctx.props();
         let ([rules, broken_rules], network, others) = props.lab.read(|session| {
-            let network = session.network_settings(SettingScope::All);
-            (session.knob_settings(), network, session.other_settings())
+            let network = network_settings(session, SettingScope::All);
+            (knob_settings(session), network, other_settings(session))
         });
-        let interventions = props.lab.read(Session::intervention_settings);
+        let interventions = props.lab.read(intervention_settings);
         let names = props.lab.names();
         let link_name = |a: NodeId, b: NodeId| [names.of(a), names.of(b)].join(" – ");
         let selected = match props.selection {
@@ -117,7 +121,7 @@ impl Component for Settings {
             Some(Selection::Link(a, b)) => Some((SettingScope::Link(a, b), link_name(a, b))),
             _ => None,
         };
-        let own = props.lab.read(Session::network_parts);
+        let own = props.lab.read(network_parts);
         let is_selected =
             |it: &(SettingScope, String)| selected.as_ref().is_some_and(|one| one.1 == it.1);
         let (selected_own, own): (Vec<_>, Vec<_>) = own.into_iter().partition(is_selected);
@@ -173,7 +177,7 @@ impl Settings {
         (part, name): (SettingScope, String),
         is_set: bool,
     ) -> Html {
-        let rows = ctx.props().lab.read(|session| session.network_settings(part));
+        let rows = ctx.props().lab.read(|session| network_settings(session, part));
         let title = words::say("page-settings-of", &[("part", name.into())]);
         let onclick = ctx.link().callback(move |_: MouseEvent| Msg::RemovePart(part));
         html! {
@@ -229,10 +233,10 @@ impl Settings {
             _ if row.breaks.is_some() && row.value != 0 => view_search(ctx.props()),
             _ => Html::default(),
         };
-        let choice = ctx.props().lab.read(|session| session.setting_choice(row.setting));
+        let choice = ctx.props().lab.read(|session| setting_choice(session, row.setting));
         let consequences = view_caution(ctx.props(), &row);
-        let row = ctx.props().lab.read(|session| session.with_real_value(row));
-        let title = ctx.props().lab.read(|session| session.setting_title(&row));
+        let row = ctx.props().lab.read(|session| with_real_value(session, row));
+        let title = ctx.props().lab.read(|session| playground::setting_title(session, &row));
         html! {
             <SettingField {key} {row} {title} {choice} {refused} {change}>
                 { remove }{ consequences }
@@ -246,7 +250,7 @@ fn view_caution(props: &SettingsProps, row: &SettingRow) -> Html {
     let changed = props.lab.setting_change().and_then(|change| Some(change.setting?.0));
     let is_knob = matches!(row.setting, Setting::Knob(_)) && row.breaks.is_none();
     let is_due = is_knob && changed == Some(row.setting);
-    let caution = is_due.then(|| props.lab.read(Session::caution)).flatten();
+    let caution = is_due.then(|| props.lab.read(playground::caution_of)).flatten();
     let caution = caution.map(|text| html! { <p class="warning">{ text }</p> });
     html! { <div aria-live="polite">{ caution }</div> }
 }

@@ -3,6 +3,7 @@
 use super::setting_field::input_of;
 use crate::base::lab::Session;
 use crate::base::words::plain;
+use faultline_lab::playground;
 use faultline_lab::settings::{Setting, SettingRow};
 use yew::prelude::*;
 
@@ -20,8 +21,13 @@ pub(super) fn field(text: &str, typed: Callback<String>) -> Html {
 /// The words by which a setting is found: its names, also that in scripts, and what it breaks.
 pub(super) fn words(session: &Session, row: &SettingRow) -> String {
     let id = if let Setting::Knob(id) = row.setting { id } else { "" };
-    [id, &session.setting_title(row), &row.name, row.breaks.as_deref().unwrap_or_default()]
-        .join(" ")
+    [
+        id,
+        &playground::setting_title(session, row),
+        &row.name,
+        row.breaks.as_deref().unwrap_or_default(),
+    ]
+    .join(" ")
 }
 
 /// Whether a text has every word of the filter. Case, accents and hyphens do not matter.

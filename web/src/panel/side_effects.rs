@@ -3,7 +3,8 @@
 use super::setting_field::unit;
 use crate::base::lab::{Scenario, Session};
 use crate::base::words;
-use faultline_lab::settings::{Setting, SettingChoice, SettingRow, SettingUnit};
+use faultline_lab::playground;
+use faultline_lab::settings::{self, Setting, SettingChoice, SettingRow, SettingUnit};
 
 /// A sentence for each knob that has given way to a setting in the changed scenario, and one about
 /// lost interventions. Of a rule that is now broken, the caution tells.
@@ -11,14 +12,14 @@ pub(crate) fn describe(session: &Session, changed: &Scenario, setting: Setting) 
     let sentence = |row: SettingRow| {
         let Setting::Knob(id) = row.setting else { return None };
         let value = changed.config.get(id).copied().filter(|value| *value != row.value)?;
-        let choice = session.setting_choice(row.setting);
+        let choice = settings::setting_choice(session, row.setting);
         let value = value_text(&row, choice.as_ref(), value);
-        let name = session.setting_title(&row);
+        let name = playground::setting_title(session, &row);
         Some(words::say("page-settings-moved", &[("name", name.into()), ("value", value.into())]))
     };
-    let [knobs, _] = session.knob_settings();
+    let [knobs, _] = settings::knob_settings(session);
     let moved = knobs.into_iter().filter(|row| row.setting != setting);
-    let lost = session.intervention_count().saturating_sub(changed.inputs.len());
+    let lost = settings::intervention_count(session).saturating_sub(changed.inputs.len());
     // A script is played again, and may then need fewer inputs.
     let lost = (lost > 0 && changed.script().is_none())
         .then(|| words::say("page-settings-removed", &[("count", lost.into())]));

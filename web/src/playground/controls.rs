@@ -14,7 +14,7 @@ use crate::panel::change::making;
 use crate::panel::setting_field::{self, SettingFieldProps};
 use crate::panel::side_effects;
 use crate::state::lab_handle::LabHandle;
-use faultline_lab::playground::{ControlChange, ControlRow};
+use faultline_lab::playground::{self, ControlChange, ControlRow};
 use faultline_lab::settings::SettingUnit;
 use gloo::timers::callback::Timeout;
 use std::cell::Cell;
@@ -161,7 +161,8 @@ impl Controls {
     fn change(&mut self, ctx: &Context<Self>, control: &ControlRow, value: u64) {
         let Props { lab, setup, send } = ctx.props();
         let (row, step) = (&control.row, control.step_towards(value));
-        let change = lab.read(|session| session.control_change(control, step.unwrap_or(value)));
+        let change =
+            lab.read(|session| playground::control_change(session, control, step.unwrap_or(value)));
         if step.is_some_and(|step| step != value || change.is_err()) {
             let reason = change.as_ref().err().map(ToString::to_string);
             self.waiting = Some(Waiting { id: control.id, value, since: position(ctx), reason });

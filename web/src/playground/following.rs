@@ -5,12 +5,12 @@ use crate::actions::course_place;
 use crate::base::lab::{Scenario, Session};
 use crate::browser::page_url;
 use crate::state::lab_handle::{LabHandle, ViewVersion, opened_runs};
-use faultline_lab::library_scenario;
 use faultline_lab::playground::gist::Gist;
 use faultline_lab::playground::{
     ControlRow, Follower, Narration, STARTS, Tone, began_in_playground, explain_change,
     keeping_settings, start_scene, without_advice,
 };
+use faultline_lab::{library_scenario, settings};
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -122,7 +122,7 @@ pub(super) fn keep_chart(session: &Session, label: String) {
 
 /// See [`Followed::start`].
 fn start_of(session: &Session) -> Option<Scenario> {
-    let (opened, protocol) = (session.scenario_as_opened(), session.protocol());
+    let (opened, protocol) = (session.opened_scenario().clone(), session.protocol());
     if page_url::view_options().embed || course_place::fragment().is_some() {
         return Some(opened);
     }
@@ -144,7 +144,7 @@ impl Followed {
     fn follow_change(&mut self, lab: &LabHandle, epoch: u32) -> bool {
         let change = lab.read(|session| {
             let now = || RunState {
-                actions: (self.run, epoch, session.intervention_count()),
+                actions: (self.run, epoch, settings::intervention_count(session)),
                 time: session.moment().time,
                 is_paused: !session.playing() && !session.ended(),
                 is_broken: self.narration.as_deref().is_some_and(is_broken),
@@ -173,7 +173,8 @@ impl Followed {
         let is_outdated = |it: &Rc<Setup>| it.epoch != epoch || it.controls != narration.controls;
         let is_new = self.setup.as_ref().is_none_or(is_outdated);
         if is_new {
-            let (controls, caution) = (narration.controls.clone(), lab.read(Session::caution));
+            let (controls, caution) =
+                (narration.controls.clone(), lab.read(faultline_lab::playground::caution_of));
             self.setup = Some(Rc::new(Setup { epoch, controls, caution }));
             self.began_here = lab.read(|session| began_in_playground(session.opened_scenario()));
             self.start_as_set = lab.read(|session| keeping_settings(session, self.start.as_ref()?));

@@ -6,8 +6,8 @@ use crate::base::words;
 use crate::panel::side_effects::value_text;
 use faultline_lab::library_scenario;
 use faultline_lab::playground::gist::{Gist, gist};
-use faultline_lab::playground::{Narration, STARTS};
-use faultline_lab::settings::{SettingRow, SettingScope};
+use faultline_lab::playground::{self, Narration, STARTS};
+use faultline_lab::settings::{self, SettingRow, SettingScope};
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
@@ -20,8 +20,9 @@ const SETTINGS_MAX: usize = 4;
 pub(super) fn of(run: &Session, narration: &Narration) -> Option<Gist> {
     let mut gist = gist(run, narration)?;
     let sentence = |row: &SettingRow| {
-        let value = value_text(row, run.setting_choice(row.setting).as_ref(), row.value);
-        let arguments = [("name", run.setting_title(row).into()), ("value", value.into())];
+        let value = value_text(row, settings::setting_choice(run, row.setting).as_ref(), row.value);
+        let arguments =
+            [("name", playground::setting_title(run, row).into()), ("value", value.into())];
         Some(words::say("page-gist-setting", &arguments))
     };
     let changed = if run.has_story() { Vec::new() } else { changed_settings(run) };
@@ -33,7 +34,8 @@ pub(super) fn of(run: &Session, narration: &Narration) -> Option<Gist> {
 /// A link does not say from which start of the playground it comes, so the nearest one is taken.
 fn changed_settings(run: &Session) -> Vec<SettingRow> {
     let rows = |run: &Session| {
-        [run.knob_settings().concat(), run.network_settings(SettingScope::All)].concat()
+        [settings::knob_settings(run).concat(), settings::network_settings(run, SettingScope::All)]
+            .concat()
     };
     let changed_from = |scene: &&str| {
         let usual = rows(&library_scenario(run.protocol(), scene).and_then(Session::open).ok()?);

@@ -113,7 +113,7 @@ pub(crate) fn view_explanation(lab: &LabHandle, send: &Callback<UserAction>) -> 
     let remedy = troubled.map(|sentence| {
         html! { <RemedyButton lab={lab.clone()} {sentence} {run} send={send.clone()} /> }
     });
-    let interventions = lab.read(Session::intervention_count);
+    let interventions = lab.read(faultline_lab::settings::intervention_count);
     let actions = (opened_runs(), interventions, current_line(lab, &narration));
     let (sentence, change) = (narration.explanation.clone(), following::change());
     html! {

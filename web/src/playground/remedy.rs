@@ -4,7 +4,7 @@ use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::UserAction;
 use crate::browser::page_url;
 use crate::state::lab_handle::LabHandle;
-use faultline_lab::playground::SentenceRow;
+use faultline_lab::playground::{self, SentenceRow};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -23,7 +23,7 @@ pub(super) fn RemedyButton(props: &Props) -> Html {
     // A story is told for its own settings.
     let remedy = use_memo((sentence.id, *run, lab.has_story()), |(.., has_story)| {
         let is_free = !has_story && page_url::view_options().has_tools();
-        is_free.then(|| lab.read(|session| session.remedy(sentence))).flatten()
+        is_free.then(|| lab.read(|session| playground::remedy_for(session, sentence))).flatten()
     });
     let Some(remedy) = &*remedy else { return Html::default() };
     let (setting, value) = (remedy.row.setting, remedy.value);

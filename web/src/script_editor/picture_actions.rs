@@ -6,7 +6,7 @@ use crate::base::words;
 use crate::stage::tools::tool_button;
 use crate::state::lab_handle::LabHandle;
 use crate::widgets::icons::Icon;
-use faultline_lab::{script, writing};
+use faultline_lab::{request_form, script, writing};
 use yew::prelude::*;
 
 /// The largest value that a new request gets.
@@ -14,7 +14,7 @@ const VALUE_MAX: u32 = 99;
 
 /// The protocol's first request, and *Time out*.
 pub(super) fn tools(lab: &LabHandle, active: Option<Tool>, send: &Callback<UserAction>) -> Html {
-    let request = lab.read(Session::request_forms).into_iter().next().map(|form| form.name);
+    let request = lab.read(request_form::all).into_iter().next().map(|form| form.name);
     let timeout = words::plain("page-script-timeout");
     let has_timers = lab.read(|session| !session.about().timers.is_empty());
     html! {
@@ -62,8 +62,9 @@ pub(super) fn timeout(session: &Session, text: &str, node: NodeId) -> Option<Inp
 /// The protocol's first request, spelled out so that it can be edited. If it ends in a number, that
 /// is one which the script does not have yet.
 fn new_request(session: &Session, text: &str, node: NodeId) -> Option<String> {
-    let mut form = session.request_forms().into_iter().next()?;
-    let line = |form: &_| script::line_for(text, &session.fill_in_request(node, form).ok()?.0);
+    let mut form = request_form::all(session).into_iter().next()?;
+    let line =
+        |form: &_| script::line_for(text, &request_form::fill_in(session, node, form).ok()?.0);
     let is_new = |line: &String| line.rfind(" at ").is_none_or(|at| !text.contains(&line[..=at]));
     let example = line(&form)?;
     let number = form.fields.iter().rposition(|field| field.text.parse::<u32>().is_ok());

@@ -8,7 +8,7 @@ use crate::dialog::save_chart::SaveChart;
 use faultline_lab::explore::{
     self, Bound, CounterExample, Network, Outcome, PAGE_BYTES_MAX, Question, Rule, Search,
 };
-use faultline_lab::settings::Setting;
+use faultline_lab::settings::{self, Setting};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -210,7 +210,7 @@ impl Method for EveryOrder {
 }
 
 fn rules_off(session: &Session) -> Vec<&'static str> {
-    let [_, rules] = session.knob_settings();
+    let [_, rules] = settings::knob_settings(session);
     let off = rules.into_iter().filter_map(|rule| match rule.setting {
         Setting::Knob(id) if rule.value > 0 => Some(id),
         _ => None,

@@ -6,6 +6,7 @@ use crate::actions::user_actions::{Selection, UserAction};
 use crate::base::lab::{Condition, NodeId, SceneNode, Session};
 use crate::base::node_names::NodeNames;
 use crate::base::words::{self, TextArgument};
+use faultline_lab::settings;
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -53,7 +54,7 @@ impl Component for NodeButtons {
     fn changed(&mut self, ctx: &Context<Self>, old: &Props) -> bool {
         let (stage, old) = (&ctx.props().stage, &old.stage);
         let drawn = stage.lab.with_painter(|painter| painter.outlines.len()).unwrap_or(0);
-        let counts = (drawn, stage.lab.read(Session::intervention_count));
+        let counts = (drawn, stage.lab.read(settings::intervention_count));
         let is_live = drawn <= LIVE_LABELS_MAX || !stage.playing;
         let state = |it: &super::Props| (it.view_version.epoch, it.selection, it.playing);
         std::mem::replace(&mut self.counts, counts) != counts

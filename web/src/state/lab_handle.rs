@@ -12,6 +12,7 @@ use crate::diagram::painter::Painter;
 use crate::state::playable::Playable;
 use crate::state::time_scale::CoarseTime;
 use faultline_lab::playground::{Follower, Narration};
+use faultline_lab::settings;
 use faultline_wasm::view_options::ViewOptions;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -182,9 +183,9 @@ impl LabHandle {
         handler: fn(&mut Session, Request) -> Reply,
         request: Request,
     ) -> Reply {
-        let before = self.is_readers_work().then(|| self.read(Session::intervention_count));
+        let before = self.is_readers_work().then(|| self.read(settings::intervention_count));
         let reply = handler(&mut self.0.session.borrow_mut(), request);
-        let is_unchanged = |before| before == self.read(Session::intervention_count);
+        let is_unchanged = |before| before == self.read(settings::intervention_count);
         self.0.is_readers_work.set(before.is_some_and(is_unchanged));
         if !self.is_readers_work() {
             self.note_change(None);

@@ -2,9 +2,10 @@
 
 use crate::actions::course_place;
 use crate::actions::tour_place::TourPlace;
-use crate::base::lab::{Scenario, Session};
+use crate::base::lab::Scenario;
 use crate::state::lab_handle::LabHandle;
 use faultline_lab::course::{Item, StoryResult};
+use faultline_lab::results::story_result;
 use faultline_lab::swarm::SwarmSession;
 use std::cell::{Cell, RefCell};
 
@@ -27,7 +28,7 @@ pub(crate) fn set_swarm(swarm: Option<&SwarmSession>) {
         RUN.set(None);
         TOUR.set(None);
     }
-    SWARM.set(swarm.map(|swarm| (swarm.scenario().clone(), swarm.story_result())));
+    SWARM.set(swarm.map(|swarm| (swarm.scenario().clone(), story_result::of_swarm(swarm))));
 }
 
 /// The run, unless it is a swarm.
@@ -38,7 +39,7 @@ pub(crate) fn lab() -> Option<LabHandle> {
 /// What the reader has done in its story. In a course it has the key of the item.
 pub(crate) fn result() -> Option<StoryResult> {
     let result = match lab() {
-        Some(lab) => lab.read(Session::story_result),
+        Some(lab) => lab.read(story_result::of_session),
         None => SWARM.with_borrow(|swarm| swarm.as_ref()?.1.clone()),
     }?;
     let place = course_place::open();

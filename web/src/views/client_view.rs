@@ -11,7 +11,9 @@ use crate::diagram::svg_element::number;
 use crate::widgets::shared_widgets::close_button;
 use faultline_lab::lower_views::{Id, Operation, ViewMark, lay_out_operations};
 use faultline_lab::picture::Colour;
-use faultline_lab::{ClientOperation, Linearizability, OperationResult, Party, recording};
+use faultline_lab::{
+    ClientOperation, Linearizability, OperationResult, Party, client_operations, recording,
+};
 use yew::prelude::*;
 
 /// How many operations are shown at most: the last ones.
@@ -23,8 +25,9 @@ pub(super) fn ClientView(props: &LowerViewProps) -> Html {
     let element = use_node_ref();
     let size = use_size(&element);
     let recorded = props.lab.read(|session| recording::client_operations(session, OPERATIONS_MAX));
-    let (operations, linearizability) = recorded
-        .unwrap_or_else(|| props.lab.read(|session| session.client_operations(OPERATIONS_MAX)));
+    let (operations, linearizability) = recorded.unwrap_or_else(|| {
+        props.lab.read(|session| client_operations::latest(session, OPERATIONS_MAX))
+    });
     let now = props.lab.read(|session| session.moment().time);
     let verdict = match &linearizability {
         _ if operations.is_empty() => words::plain("page-client-view-none"),

@@ -14,7 +14,7 @@ use crate::base::words;
 use crate::diagram::painter::Painter;
 use crate::state::lab_handle::LabHandle;
 use crate::widgets::shared_widgets::close_button;
-use faultline_lab::{Cost, Span, UnlikeEntry};
+use faultline_lab::{Cost, Span, UnlikeEntry, comparison, other_protocol, settings};
 use gloo::render::{AnimationFrame, request_animation_frame};
 use std::cell::Cell;
 use wasm_bindgen::JsCast;
@@ -56,7 +56,7 @@ impl Component for ComparisonView {
     type Properties = LowerViewProps;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let known = ctx.props().lab.read(Session::protocols_for_same_problem);
+        let known = ctx.props().lab.read(other_protocol::protocols_for_same_problem);
         let chosen = CHOSEN.get().filter(|chosen| known.iter().any(|(id, _)| id == chosen));
         if chosen.is_some() && ctx.props().beside.is_none() {
             ctx.link().send_message(Msg::Choose(chosen));
@@ -103,7 +103,7 @@ impl Component for ComparisonView {
         // to one run is done to the other.
         if opened_for != self.opened_for || before.view_version.epoch != props.view_version.epoch {
             self.opened_for = opened_for;
-            let known = props.lab.read(Session::protocols_for_same_problem);
+            let known = props.lab.read(other_protocol::protocols_for_same_problem);
             self.protocol = self.protocol.filter(|chosen| known.iter().any(|(id, _)| id == chosen));
             self.open_other(ctx);
         } else if before.beside != props.beside {
@@ -133,7 +133,7 @@ impl Component for ComparisonView {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let props = ctx.props();
         let picture = self.other.as_ref().map(|other| {
-            let costs = [&props.lab, other].map(|lab| lab.read(Session::cost));
+            let costs = [&props.lab, other].map(|lab| lab.read(comparison::cost));
             html! {
                 <>
                     <div key={self.opened} class="scene">
@@ -166,7 +166,7 @@ impl ComparisonView {
             self.other = other_run(ctx.props());
             return;
         };
-        let under = lab.read(|session| session.under_other_protocol(protocol));
+        let under = lab.read(|session| other_protocol::under_other_protocol(session, protocol));
         let opened = under.and_then(|under| {
             let nodes = [("nodes", under.nodes.into())];
             let mut remark = vec![words::say("page-compare-alike", &nodes)];
@@ -214,10 +214,11 @@ impl ComparisonView {
     /// What the other run is: another one of the same protocol, or the same under another protocol.
     fn view_choice(&self, ctx: &Context<Self>) -> Html {
         let lab = &ctx.props().lab;
-        let protocols = lab.read(Session::protocols_for_same_problem);
+        let protocols = lab.read(other_protocol::protocols_for_same_problem);
         let same = match &self.other {
             Some(other) if self.protocol.is_none() => {
-                let settings = lab.read(|one| other.read(|other| other.settings_unlike(one)));
+                let settings =
+                    lab.read(|one| other.read(|other| comparison::settings_unlike(other, one)));
                 settings.map_or_else(
                     || words::plain("page-compare-other"),
                     |it| words::say("page-compare-other-with", &[("settings", it.into())]),
@@ -256,13 +257,15 @@ impl ComparisonView {
             }
             _ => return remark(&self.remark),
         };
-        let Some(time) = props.lab.read(|one| other.read(|other| one.parts_from(other))) else {
+        let Some(time) =
+            props.lab.read(|one| other.read(|other| comparison::parting_time(one, other)))
+        else {
             return remark(&words::plain("page-compare-same"));
         };
         let onclick =
             props.send.reform(move |_: MouseEvent| UserAction::Do(Command::SeekTime(time)));
         let text = words::say("page-compare-parts", &[("time", words::clock(time).into())]);
-        let entry = props.lab.read(|one| other.read(|other| one.entry_unlike(other)));
+        let entry = props.lab.read(|one| other.read(|other| comparison::entry_unlike(one, other)));
         let entry = entry.map(|entry| remark(&say_entry(&entry, &props.lab.names())));
         html! {
             <>
@@ -290,13 +293,13 @@ fn follow(other: &Session, one: &Session) -> Option<Command> {
         // A run that is as long as a run may be stays at its end.
         return (!other.ended()).then_some(Command::RunTo(time));
     }
-    let moment = other.moment_in_step_with(one);
+    let moment = comparison::moment_in_step(other, one);
     (other.moment() != moment).then_some(Command::Seek(moment))
 }
 
 fn branch_and_interventions(session: &Session) -> (Option<u32>, usize) {
     let current = session.branches().into_iter().find(|branch| branch.current);
-    (current.map(|branch| branch.id), session.intervention_count())
+    (current.map(|branch| branch.id), settings::intervention_count(session))
 }
 
 /// The run to compare with, from its beginning.
@@ -306,16 +309,16 @@ fn other_run(LowerViewProps { lab, beside, .. }: &LowerViewProps) -> Option<LabH
         OtherRun::Branch(id) => lab.read(|session| {
             let is_left = session.branches().iter().any(|it| it.id == *id && !it.current);
             let branch = is_left.then(|| Scenario { branch: *id, ..session.scenario() });
-            branch.or_else(|| session.other_branch())
+            branch.or_else(|| comparison::other_branch(session))
         }),
     });
     let scenario = chosen
-        .or_else(|| lab.read(Session::without_broken_rules))
+        .or_else(|| lab.read(comparison::without_broken_rules))
         .or_else(|| {
             let earlier = lab.earlier_scenario()?;
-            Some(lab.read(|session| session.with_settings_of(earlier)))
+            Some(lab.read(|session| comparison::with_settings_of(session, earlier)))
         })
-        .or_else(|| lab.read(Session::other_branch))?;
+        .or_else(|| lab.read(comparison::other_branch))?;
     let scenario = Scenario { steps: Vec::new(), moment: None, open_us: None, ..scenario };
     Session::open(scenario).ok().map(LabHandle::new)
 }

@@ -11,7 +11,7 @@ use crate::widgets::branch_lanes::branch_lanes;
 use crate::widgets::shared_widgets::close_button;
 use faultline_lab::lower_views::{Chart, Series};
 use faultline_lab::many_runs::rounded;
-use faultline_lab::metrics::{MetricDescription, MetricOverTime};
+use faultline_lab::metrics::{self, MetricDescription, MetricOverTime};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlSelectElement, MouseEvent};
 use yew::prelude::*;
@@ -29,12 +29,12 @@ pub(super) fn MetricChart(props: &LowerViewProps) -> Html {
     let drawing = use_node_ref();
     let epoch = props.view_version.epoch;
     let lab = &props.lab;
-    let known = use_memo(epoch, |_| lab.read(Session::metrics_over_time));
+    let known = use_memo(epoch, |_| lab.read(metrics::shown_over_time));
     let (end, now) = lab.read(|session| (session.end().time, session.moment().time));
     // While time runs, the chart is measured again a few times a second: it reads the whole log.
     let state = if props.playing { end.0 / 200_000 } else { props.view_version.revision };
     let series = use_memo((epoch, (*metric).clone(), props.playing, state), |_| {
-        lab.read(|session| session.metric_over_time(&metric))
+        lab.read(|session| metrics::over_time(session, &metric))
     });
     let onmetric = {
         let metric = metric.clone();

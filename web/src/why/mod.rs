@@ -13,6 +13,7 @@ use crate::base::words;
 use crate::browser::chunk::chunk;
 use crate::browser::mount_page;
 use crate::state::lab_handle::{LabHandle, ViewVersion};
+use faultline_lab::why;
 use panel::WhyPanel;
 use std::sync::Once;
 use yew::prelude::*;
@@ -52,7 +53,10 @@ static PANEL: WhyChunk = WhyChunk {
         // The explanation can change while the run stands still, so it is read with the page.
         let Question { event, asked_at, .. } = page.question;
         let explanation = page.lab.read(|session| {
-            session.explanation_of(if session.event_count() == asked_at { event } else { None })
+            why::explanation_of(
+                session,
+                if session.event_count() == asked_at { event } else { None },
+            )
         });
         html! { <WhyPanel {page} {explanation} /> }
     },

@@ -15,7 +15,7 @@ use crate::state::lab_handle::ViewVersion;
 use crate::views::element_size::use_size;
 use crate::widgets::shared_widgets::close_button;
 use faultline_lab::picture::{Explanation, FONT_FAMILY, Point, Shape, Subject};
-use faultline_lab::why::{Algorithm, SequenceDiagram};
+use faultline_lab::why::{self, Algorithm, SequenceDiagram};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -42,7 +42,7 @@ pub(super) fn WhyPanel(PanelProps { page, explanation }: &PanelProps) -> Html {
     let version = kept.unwrap_or(*view_version);
     let size = use_size(&surface);
     let drawn = use_memo((explanation.clone(), version, page.selection, size), |(.., size)| {
-        let diagram = lab.read(|session| session.sequence_diagram(explanation, *size));
+        let diagram = lab.read(|session| why::sequence_diagram(session, explanation, *size));
         let is_finished = !diagram.messages.is_empty() && !diagram.has_messages_in_flight;
         *finished.borrow_mut() = is_finished.then_some(version);
         let event = explanation.events.first().or(diagram.events.last()).copied();
@@ -102,7 +102,7 @@ fn rule_of(page: &Props, explanation: &Explanation) -> Option<(Algorithm, bool)>
         {
             return Some((rule, verdict.event.is_none()));
         }
-        Some((session.algorithm(explanation)?, false))
+        Some((why::algorithm_of(session, explanation)?, false))
     })
 }
 

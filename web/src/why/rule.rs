@@ -11,7 +11,7 @@ use crate::widgets::shared_widgets::scroll_to_line;
 use faultline_lab::Error;
 use faultline_lab::ask::changes;
 use faultline_lab::settings::Setting;
-use faultline_lab::why::{Algorithm, RuleSwitch, Wording};
+use faultline_lab::why::{self, Algorithm, RuleSwitch, Wording};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -73,7 +73,7 @@ fn view_line(props: &RuleProps, index: usize) -> Html {
     let choose = props.editable.then(|| {
         let (lab, line) = (props.lab.clone(), line.clone());
         props.send.reform(move |wording: Option<Wording>| {
-            lab.read(|run| replay(run, run.with_wording(&line, wording.as_ref())))
+            lab.read(|run| replay(run, why::with_wording(run, &line, wording.as_ref())))
         })
     });
     html! {

@@ -7,6 +7,7 @@ use super::metrics::{
     MeasuredRun, TellingMetric, named_metrics, say, settling_time, telling_metrics,
 };
 use crate::catalogue::{protocol_catalogue, words::word};
+use crate::forms::settings;
 use crate::playground::{headline, outcomes_only_in};
 use crate::run::causes::is_fault;
 use crate::run::input_sentences::input_text;
@@ -65,7 +66,7 @@ pub struct BeforeAndAfter {
 /// The branch that is shown, as a scenario of its own.
 #[must_use]
 pub fn shown_run(session: &Session) -> Scenario {
-    session.branch_as_scenario()
+    settings::branch_as_scenario(session)
 }
 
 /// A scenario without these inputs, which were applied at about this time.

@@ -60,60 +60,53 @@ struct HistoryBuilder {
     has_appends: bool,
 }
 
-impl HeadlessRun {
-    /// From now on what clients ask and are told is kept.
-    pub fn record_clients(&mut self) {
-        self.play.run.record_clients();
-    }
+/// What clients asked and were told, as lines of a history, and the model by which they are
+/// checked. An operation whose client never learned how it ended stays open. What the
+/// scenario puts on the disks comes first, as operations of the nodes.
+#[must_use]
+pub fn of_run(run: &HeadlessRun) -> (Model, Vec<ClientLine>) {
+    let RunHistory { model, lines, .. } = history_until(&run.play, u32::MAX);
+    (model, lines)
+}
 
-    /// What clients asked and were told, as lines of a history, and the model by which they are
-    /// checked. An operation whose client never learned how it ended stays open. What the
-    /// scenario puts on the disks comes first, as operations of the nodes.
-    #[must_use]
-    pub fn history(&self) -> (Model, Vec<ClientLine>) {
-        let RunHistory { model, lines, .. } = history_until(&self.play, u32::MAX);
-        (model, lines)
-    }
+/// Checks what clients saw, in so many steps: `None` if it is linearizable, else where it is
+/// not.
+///
+/// # Errors
+/// That the steps were not enough, or that the history is longer than one may be.
+pub fn check_clients(run: &HeadlessRun, steps: u64) -> Result<Option<BrokenProperty>, Error> {
+    let (model, lines) = of_run(run);
+    let mut history = History::new(model);
+    let bad = |bad: HistoryError| Error::new(bad.to_string());
+    lines.iter().try_for_each(|line| history.push(line.line.clone())).map_err(bad)?;
+    let (count, key) = match check(&history, steps).verdict {
+        Verdict::Linearizable => return Ok(None),
+        Verdict::Unknown => {
+            return Err(Error::new(format!(
+                "the check of the clients' history gave up after {steps} steps"
+            )));
+        }
+        Verdict::NotLinearizable { lines, key, .. } => (lines, key),
+    };
+    let last = lines.get(count as usize - 1);
+    let event = last.map_or(0, |line| line.event);
+    let told = last.map_or_else(String::new, |line| line.client.to_string());
+    Ok(Some(BrokenProperty {
+        property: "linearizable",
+        at: run.log().get(event).map_or(Time::ZERO, |record| record.time),
+        event,
+        text: format!(
+            "No order of what clients did to {key} explains what {told} was told: the first \
+             {count} lines of the history are already wrong."
+        ),
+    }))
+}
 
-    /// Checks what clients saw, in so many steps: `None` if it is linearizable, else where it is
-    /// not.
-    ///
-    /// # Errors
-    /// That the steps were not enough, or that the history is longer than one may be.
-    pub fn check_clients(&self, steps: u64) -> Result<Option<BrokenProperty>, Error> {
-        let (model, lines) = self.history();
-        let mut history = History::new(model);
-        let bad = |bad: HistoryError| Error::new(bad.to_string());
-        lines.iter().try_for_each(|line| history.push(line.line.clone())).map_err(bad)?;
-        let (count, key) = match check(&history, steps).verdict {
-            Verdict::Linearizable => return Ok(None),
-            Verdict::Unknown => {
-                return Err(Error::new(format!(
-                    "the check of the clients' history gave up after {steps} steps"
-                )));
-            }
-            Verdict::NotLinearizable { lines, key, .. } => (lines, key),
-        };
-        let last = lines.get(count as usize - 1);
-        let event = last.map_or(0, |line| line.event);
-        let told = last.map_or_else(String::new, |line| line.client.to_string());
-        Ok(Some(BrokenProperty {
-            property: "linearizable",
-            at: self.log().get(event).map_or(Time::ZERO, |record| record.time),
-            event,
-            text: format!(
-                "No order of what clients did to {key} explains what {told} was told: the first \
-                 {count} lines of the history are already wrong."
-            ),
-        }))
-    }
-
-    /// How often a client asked something that a history tells of.
-    #[must_use]
-    pub fn calls(&self) -> usize {
-        let is_call = |record: &&ClientRecord| matches!(record.client_event, ClientEvent::Call(_));
-        self.log().client_history().iter().filter(is_call).count()
-    }
+/// How often a client asked something that a history tells of.
+#[must_use]
+pub fn call_count(run: &HeadlessRun) -> usize {
+    let is_call = |record: &&ClientRecord| matches!(record.client_event, ClientEvent::Call(_));
+    run.log().client_history().iter().filter(is_call).count()
 }
 
 /// The history in the first events of a run.

@@ -57,70 +57,67 @@ pub enum Linearizability {
     Undecided,
 }
 
-impl Session {
-    /// The last operations of all clients up to the moment that is shown, at most `most`, in the
-    /// order of their calls; and whether all operations are linearizable. Without any, clients of
-    /// this protocol share no data, or have not asked for any.
-    #[must_use]
-    pub fn client_operations(&self, most: usize) -> (Vec<ClientOperation>, Linearizability) {
-        let play = &self.branch_run().play;
-        let texts = EventFormatter { about: self.about(), play };
-        let log = play.run.log();
-        let time = |event| log.get(event).map_or(Time::ZERO, |record| record.time);
-        let RunHistory { model, lines, earlier_lines } = history_until(play, self.event_count());
-        let mut operations: Vec<ClientOperation> = Vec::new();
-        let mut answered_by = vec![None; lines.len()];
-        for (place, ClientLine { client, line, event }) in
-            lines.iter().enumerate().skip(earlier_lines)
-        {
-            if line.kind == LineKind::Invoke {
-                operations.push(ClientOperation {
-                    client: *client,
-                    process: line.process,
-                    from: time(*event),
-                    until: None,
-                    label: label(line.function, line.key.as_ref(), line.value.as_ref()),
-                    sentence: String::new(),
-                    result: OperationResult::Unknown,
-                    event: *event,
-                });
-                continue;
-            }
-            // A process has one operation open at a time.
-            let Some(called) = operations.iter().rposition(|it| it.process == line.process) else {
-                continue;
-            };
-            answered_by[place] = Some(called);
-            let operation = &mut operations[called];
-            operation.until = Some(time(*event));
-            operation.result = match line.kind {
-                LineKind::Ok => OperationResult::Done,
-                LineKind::Fail => OperationResult::Failed,
-                LineKind::Info | LineKind::Invoke => OperationResult::Unknown,
-            };
-            if let Some(found) = &line.value {
-                operation.label.push_str(" → ");
-                operation.label.push_str(&short(found));
-            }
+/// The last operations of all clients up to the moment that is shown, at most `most`, in the
+/// order of their calls; and whether all operations are linearizable. Without any, clients of
+/// this protocol share no data, or have not asked for any.
+#[must_use]
+pub fn latest(session: &Session, most: usize) -> (Vec<ClientOperation>, Linearizability) {
+    let play = &session.branch_run().play;
+    let texts = EventFormatter { about: session.about(), play };
+    let log = play.run.log();
+    let time = |event| log.get(event).map_or(Time::ZERO, |record| record.time);
+    let RunHistory { model, lines, earlier_lines } = history_until(play, session.event_count());
+    let mut operations: Vec<ClientOperation> = Vec::new();
+    let mut answered_by = vec![None; lines.len()];
+    for (place, ClientLine { client, line, event }) in lines.iter().enumerate().skip(earlier_lines)
+    {
+        if line.kind == LineKind::Invoke {
+            operations.push(ClientOperation {
+                client: *client,
+                process: line.process,
+                from: time(*event),
+                until: None,
+                label: label(line.function, line.key.as_ref(), line.value.as_ref()),
+                sentence: String::new(),
+                result: OperationResult::Unknown,
+                event: *event,
+            });
+            continue;
         }
-        let mut history = History::new(model);
-        let accepted = lines.iter().all(|line| history.push(line.line.clone()).is_ok());
-        let linearizability = match check(&history, CHECK_STEPS).verdict {
-            Verdict::Linearizable if accepted => Linearizability::Holds,
-            Verdict::NotLinearizable { lines, key, .. } => {
-                if let Some(Some(place)) = answered_by.get((lines as usize).wrapping_sub(1)) {
-                    operations[*place].result = OperationResult::Contradicts;
-                }
-                Linearizability::Broken(key.trim_matches('"').to_owned())
-            }
-            Verdict::Linearizable | Verdict::Unknown => Linearizability::Undecided,
+        // A process has one operation open at a time.
+        let Some(called) = operations.iter().rposition(|it| it.process == line.process) else {
+            continue;
         };
-        operations.drain(..operations.len().saturating_sub(most));
-        for operation in &mut operations {
-            operation.sentence = texts.row(operation.event).map_or_else(String::new, |it| it.text);
+        answered_by[place] = Some(called);
+        let operation = &mut operations[called];
+        operation.until = Some(time(*event));
+        operation.result = match line.kind {
+            LineKind::Ok => OperationResult::Done,
+            LineKind::Fail => OperationResult::Failed,
+            LineKind::Info | LineKind::Invoke => OperationResult::Unknown,
+        };
+        if let Some(found) = &line.value {
+            operation.label.push_str(" → ");
+            operation.label.push_str(&short(found));
         }
-        (operations, linearizability)
     }
+    let mut history = History::new(model);
+    let accepted = lines.iter().all(|line| history.push(line.line.clone()).is_ok());
+    let linearizability = match check(&history, CHECK_STEPS).verdict {
+        Verdict::Linearizable if accepted => Linearizability::Holds,
+        Verdict::NotLinearizable { lines, key, .. } => {
+            if let Some(Some(place)) = answered_by.get((lines as usize).wrapping_sub(1)) {
+                operations[*place].result = OperationResult::Contradicts;
+            }
+            Linearizability::Broken(key.trim_matches('"').to_owned())
+        }
+        Verdict::Linearizable | Verdict::Unknown => Linearizability::Undecided,
+    };
+    operations.drain(..operations.len().saturating_sub(most));
+    for operation in &mut operations {
+        operation.sentence = texts.row(operation.event).map_or_else(String::new, |it| it.text);
+    }
+    (operations, linearizability)
 }
 
 pub(crate) fn label(
@@ -162,7 +159,7 @@ mod tests {
         let mut session = Session::open(scenario).expect("it is valid");
         session.apply(Command::RunTo(Time(until))).expect("it can be played");
         while session.work(100_000) {}
-        session.client_operations(40)
+        latest(&session, 40)
     }
 
     #[test]
@@ -186,7 +183,7 @@ mod tests {
         let mut session = Session::open(scenario).expect("it is valid");
         session.apply(Command::RunTo(Time(500_000))).expect("it can be played");
         while session.work(100_000) {}
-        let (all, linearizability) = session.client_operations(40);
+        let (all, linearizability) = latest(&session, 40);
         assert_eq!(all.iter().map(|it| it.label.as_str()).collect::<Vec<_>>(), ["x → 1"]);
         assert_eq!(linearizability, Linearizability::Holds);
     }

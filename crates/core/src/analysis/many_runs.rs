@@ -3,6 +3,7 @@
 use crate::analysis::faults_at_leader::{faults_at_leader, move_to_leader};
 use crate::analysis::metrics::{MeasuredRun, metrics};
 use crate::catalogue::words::{decimal, word};
+use crate::forms::settings;
 use crate::run::causes::is_fault;
 use crate::session::Session;
 use crate::sources::script;
@@ -44,7 +45,7 @@ impl ManyRuns {
         if length == Span::ZERO || length > LENGTH_MAX {
             return Err(Error::new(format!("1 – {}", LENGTH_MAX.0 / 1_000_000)));
         }
-        let mut scenario = session.scenario_of_branch();
+        let mut scenario = settings::scenario_of_branch(session);
         scenario.remove_story();
         scenario.library_id.clear();
         let play = &session.branch_run().play;
@@ -54,7 +55,7 @@ impl ManyRuns {
             let last_planned = play.inputs().iter().rposition(|input| input.after.is_none());
             at_leader.retain(|(index, _)| Some(*index) > last_planned);
         }
-        let mut settings = session.settings_as_text();
+        let mut settings = settings::as_text(session);
         settings.push((word(&["setting", "length"]), format!("{} s", length.0 / 1_000_000)));
         let mut metrics: Vec<String> =
             metrics(session.protocol()).iter().map(|metric| metric.id.to_owned()).collect();
@@ -139,16 +140,14 @@ impl ManyRuns {
     }
 }
 
-impl Session {
-    /// How long the runs of [`ManyRuns`] usually are: as long as the scenario, and a second longer
-    /// than the last intervention.
-    #[must_use]
-    pub fn usual_length(&self) -> Span {
-        let inputs = self.branch_run().play.inputs();
-        let last = inputs.last().map_or(Time::ZERO, |last| last.at + Span::millis(1_000));
-        let end = self.opened_scenario().default_end().max(self.moment().time).max(last);
-        Span(end.0.div_ceil(1_000_000) * 1_000_000).min(LENGTH_MAX)
-    }
+/// How long the runs of [`ManyRuns`] usually are: as long as the scenario, and a second longer
+/// than the last intervention.
+#[must_use]
+pub fn usual_length(session: &Session) -> Span {
+    let inputs = session.branch_run().play.inputs();
+    let last = inputs.last().map_or(Time::ZERO, |last| last.at + Span::millis(1_000));
+    let end = session.opened_scenario().default_end().max(session.moment().time).max(last);
+    Span(end.0.div_ceil(1_000_000) * 1_000_000).min(LENGTH_MAX)
 }
 
 /// A number of a run as it is read: large ones without decimals.
@@ -268,7 +267,7 @@ mod tests {
         let leads = |node: &&crate::SceneNode| node.role.shape == RoleShape::Crowned;
         let leader = scene.nodes.iter().find(leads).expect("it was elected").id;
         session.apply(Command::Intervene(Input::Crash { node: leader })).expect("it is up");
-        assert!(session.usual_length() >= Span::millis(1_800));
+        assert!(usual_length(&session) >= Span::millis(1_800));
         let length = Span::millis(3_000);
         let mut runs = ManyRuns::begin(&session, length).expect("short");
         while runs.played() < 40 {

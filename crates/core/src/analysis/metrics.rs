@@ -15,7 +15,7 @@ mod telling;
 
 pub use crate::base::metric_description::MetricDescription;
 pub use metric_descriptions::metrics;
-pub use over_time::MetricOverTime;
+pub use over_time::{MetricOverTime, over_time, shown_over_time};
 pub use run_key::run_key;
 pub use telling::{TellingMetric, decision_metrics, named_metrics, settling_time, telling_metrics};
 

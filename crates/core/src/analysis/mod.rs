@@ -3,13 +3,13 @@
 
 pub mod before_and_after;
 mod changed_decisions;
-pub(crate) mod client_history;
-pub(crate) mod client_operations;
+pub mod client_history;
+pub mod client_operations;
 pub mod compare;
-pub(crate) mod comparison;
+pub mod comparison;
 mod faults_at_leader;
 pub mod many_runs;
 pub mod metrics;
-pub(crate) mod other_protocol;
+pub mod other_protocol;
 mod repairs;
 pub mod space_time;

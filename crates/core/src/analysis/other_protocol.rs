@@ -6,6 +6,7 @@
 use crate::analysis::faults_at_leader::{faults_at_leader, move_to_leader};
 use crate::catalogue::protocol_catalogue;
 use crate::catalogue::protocol_entry::ProtocolEntry;
+use crate::forms::settings;
 use crate::scenario::input_validation::check_input;
 use crate::session::Session;
 use crate::{Error, Input, Scenario, protocol_title};
@@ -33,47 +34,45 @@ pub struct UnderOtherProtocol {
     pub left_out: usize,
 }
 
-impl Session {
-    /// The other protocols that solve the same problem: their ids and their titles. None of them
-    /// needs to be loaded.
-    #[must_use]
-    pub fn protocols_for_same_problem(&self) -> Vec<(&'static str, String)> {
-        let problems = protocol_catalogue::problems().lines().filter_map(|it| it.split_once('\t'));
-        let own = problems.clone().find(|(id, _)| *id == self.about().id);
-        let same = problems.filter(|it| own.is_some_and(|own| own.1 == it.1 && own.0 != it.0));
-        same.map(|(id, _)| (id, protocol_title(id))).collect()
-    }
+/// The other protocols that solve the same problem: their ids and their titles. None of them
+/// needs to be loaded.
+#[must_use]
+pub fn protocols_for_same_problem(session: &Session) -> Vec<(&'static str, String)> {
+    let problems = protocol_catalogue::problems().lines().filter_map(|it| it.split_once('\t'));
+    let own = problems.clone().find(|(id, _)| *id == session.about().id);
+    let same = problems.filter(|it| own.is_some_and(|own| own.1 == it.1 && own.0 != it.0));
+    same.map(|(id, _)| (id, protocol_title(id))).collect()
+}
 
-    /// The run that is shown, under another protocol, which has to be loaded. What was done to the
-    /// leader is done to its leader.
-    ///
-    /// # Errors
-    /// If there is no such protocol, or if it cannot run in this way.
-    pub fn under_other_protocol(&self, id: &str) -> Result<UnderOtherProtocol, Error> {
-        let own = self.branch_as_scenario();
-        let protocol = protocol_catalogue::protocol(id)?;
-        let mut scenario = without_inputs(&own, id, self.nodes() - self.absent_nodes().len())?;
-        let members = protocol.members(&scenario)?;
-        let play = &self.branch_run().play;
-        let mut at_leader = faults_at_leader(self.about(), play, &own, LEADER_FAULTS_MAX);
-        // The place of each intervention among those that are left.
-        let mut places = vec![None; own.inputs.len()];
-        for (place, ScheduledInput { at, input, .. }) in own.inputs.iter().enumerate() {
-            if let Some(input) = translated([self.protocol_entry(), protocol], members, input) {
-                places[place] = Some(scenario.inputs.len());
-                scenario.inputs.push(ScheduledInput { at: *at, after: None, input });
-            }
+/// The run that is shown, under another protocol, which has to be loaded. What was done to the
+/// leader is done to its leader.
+///
+/// # Errors
+/// If there is no such protocol, or if it cannot run in this way.
+pub fn under_other_protocol(session: &Session, id: &str) -> Result<UnderOtherProtocol, Error> {
+    let own = settings::branch_as_scenario(session);
+    let protocol = protocol_catalogue::protocol(id)?;
+    let mut scenario = without_inputs(&own, id, session.nodes() - session.absent_nodes().len())?;
+    let members = protocol.members(&scenario)?;
+    let play = &session.branch_run().play;
+    let mut at_leader = faults_at_leader(session.about(), play, &own, LEADER_FAULTS_MAX);
+    // The place of each intervention among those that are left.
+    let mut places = vec![None; own.inputs.len()];
+    for (place, ScheduledInput { at, input, .. }) in own.inputs.iter().enumerate() {
+        if let Some(input) = translated([session.protocol_entry(), protocol], members, input) {
+            places[place] = Some(scenario.inputs.len());
+            scenario.inputs.push(ScheduledInput { at: *at, after: None, input });
         }
-        let left_out = places.iter().filter(|place| place.is_none()).count();
-        at_leader.retain_mut(|(fault, _)| places[*fault].map(|place| *fault = place).is_some());
-        let has_leaders = protocol.about.roles.iter().any(|it| it.shape == RoleShape::Crowned);
-        let exists = |(_, leader): &(usize, NodeId)| has_leaders && leader.index() < members;
-        at_leader.retain(exists);
-        scenario.adapt_to_settings()?;
-        move_to_leader(&mut scenario, &at_leader)?;
-        let follows_leader = !at_leader.is_empty();
-        Ok(UnderOtherProtocol { scenario, nodes: members, follows_leader, left_out })
     }
+    let left_out = places.iter().filter(|place| place.is_none()).count();
+    at_leader.retain_mut(|(fault, _)| places[*fault].map(|place| *fault = place).is_some());
+    let has_leaders = protocol.about.roles.iter().any(|it| it.shape == RoleShape::Crowned);
+    let exists = |(_, leader): &(usize, NodeId)| has_leaders && leader.index() < members;
+    at_leader.retain(exists);
+    scenario.adapt_to_settings()?;
+    move_to_leader(&mut scenario, &at_leader)?;
+    let follows_leader = !at_leader.is_empty();
+    Ok(UnderOtherProtocol { scenario, nodes: members, follows_leader, left_out })
 }
 
 /// The start of a run under another protocol, with the same network and clients.
@@ -165,6 +164,8 @@ fn translated([own, other]: [&ProtocolEntry; 2], members: usize, input: &Input) 
 mod tests {
     use super::*;
     use crate::Command;
+    use crate::analysis::comparison;
+    use crate::forms::{request_form, settings};
     use faultline_kernel::Time;
 
     fn played(scenario: Scenario, end: u64) -> Session {
@@ -178,32 +179,33 @@ mod tests {
     fn a_crash_of_the_leader_hits_the_leader_under_the_other_protocol_too() {
         let scenario = crate::library_scenario("raft", "leader-crash").expect("it exists");
         let mut raft = played(scenario, 3_000_000);
-        let every = raft.other_settings().swap_remove(0);
-        raft = played(raft.with_setting(&every, 20).expect("clients ask"), 3_000_000);
-        let other = raft.under_other_protocol("multipaxos").expect("it can run so");
+        let every = settings::other_settings(&raft).swap_remove(0);
+        raft = played(settings::with_setting(&raft, &every, 20).expect("clients ask"), 3_000_000);
+        let other = under_other_protocol(&raft, "multipaxos").expect("it can run so");
         let inputs = &other.scenario.inputs;
-        assert_eq!(inputs.len() + other.left_out, raft.intervention_count());
+        assert_eq!(inputs.len() + other.left_out, settings::intervention_count(&raft));
         let crash = inputs.iter().find(|it| matches!(it.input, Input::Crash { .. }));
         let crash = crash.expect("the crash is the same in both");
         let crashed = crash.input.nodes()[0];
         let before = played(other.scenario.clone(), crash.at.0 - 1).scene();
         assert_eq!(before.nodes[crashed.index()].role.shape, faultline_kernel::RoleShape::Crowned);
-        let cost = played(other.scenario, 3_000_000).cost();
+        let cost = comparison::cost(&played(other.scenario, 3_000_000));
         assert!(cost.answered > 50 && cost.longest_outage > cost.median_wait, "{cost:?}");
     }
 
     #[test]
     fn clients_of_a_load_ask_for_the_same_under_every_protocol() {
         let raft = played(Scenario::plain("raft", 1).expect("it exists"), 1_000_000);
-        let every = raft.other_settings().swap_remove(0);
-        let raft = played(raft.with_setting(&every, 20).expect("clients ask"), 2_000_000);
+        let every = settings::other_settings(&raft).swap_remove(0);
+        let raft =
+            played(settings::with_setting(&raft, &every, 20).expect("clients ask"), 2_000_000);
         let asked = |session: &Session| -> Vec<String> {
             let events = session.events(0..session.event_count()).into_iter();
             let asks =
                 events.filter_map(|event| event.text.split(" to write ").nth(1).map(str::to_owned));
             asks.collect()
         };
-        let other = raft.under_other_protocol("multipaxos").expect("it can run so");
+        let other = under_other_protocol(&raft, "multipaxos").expect("it can run so");
         let below = played(other.scenario, 2_000_000);
         assert!(asked(&raft).len() > 50);
         assert_eq!(asked(&raft), asked(&below));
@@ -213,11 +215,11 @@ mod tests {
     fn requests_are_for_the_same_operations() {
         let raft = Scenario::plain("raft", 1).expect("it exists");
         let mut raft = played(raft, 1_000_000);
-        for request in raft.request_forms() {
-            let (ask, _) = raft.fill_in_request(NodeId(0), &request).expect("an example");
+        for request in request_form::all(&raft) {
+            let (ask, _) = request_form::fill_in(&raft, NodeId(0), &request).expect("an example");
             raft.apply(Command::Intervene(ask)).expect("it is valid");
         }
-        let other = raft.under_other_protocol("chain").expect("it can run so");
+        let other = under_other_protocol(&raft, "chain").expect("it can run so");
         // A server of a chain cannot be added or removed, and it has no leader to be replaced.
         assert_eq!((other.scenario.inputs.len(), other.left_out), (4, 4));
         let texts = other.scenario.inputs.iter().map(|it| format!("{:?}", it.input));
@@ -232,8 +234,8 @@ mod tests {
             let first = crate::library_scenario(id, row.id).expect("it exists");
             let end = first.default_end().0.min(2_000_000);
             let first = if first.is_swarm() { continue } else { played(first, end) };
-            for (other, title) in first.protocols_for_same_problem() {
-                let under = first.under_other_protocol(other);
+            for (other, title) in protocols_for_same_problem(&first) {
+                let under = under_other_protocol(&first, other);
                 let under = under.unwrap_or_else(|error| panic!("{id} as {title}: {error}"));
                 let played = played(under.scenario, end);
                 assert!(played.event_count() > 0, "{id} as {title}");

@@ -6,12 +6,15 @@ pub use crate::run::space_time::{Arrow, ArrowEnd, EventMark, NodeSegment, SpaceT
 use crate::session::Session;
 use faultline_kernel::Time;
 
-impl Session {
-    /// The run from a time up to the moment that is shown.
-    #[must_use]
-    pub fn space_time(&self, from: Time) -> SpaceTime {
-        crate::run::space_time::since(self.about(), &self.branch_run().play, &self.scene(), from)
-    }
+/// The run from a time up to the moment that is shown.
+#[must_use]
+pub fn since(session: &Session, from: Time) -> SpaceTime {
+    crate::run::space_time::since(
+        session.about(),
+        &session.branch_run().play,
+        &session.scene(),
+        from,
+    )
 }
 
 #[cfg(test)]
@@ -30,18 +33,18 @@ mod tests {
     #[test]
     fn a_partition_has_a_band_from_its_beginning_and_messages_end_in_it() {
         let session = session("leader-cut-off", 400_000);
-        let run = session.space_time(Time(300_000));
+        let run = since(&session, Time(300_000));
         assert_eq!(run.partitions, [(Time(310_000), Time(400_000))]);
         assert!(run.arrows.iter().any(|arrow| matches!(arrow.end, ArrowEnd::Lost(..))));
-        let later = session.space_time(Time(350_000));
+        let later = since(&session, Time(350_000));
         assert_eq!(later.partitions, [(Time(350_000), Time(400_000))], "it began before");
-        assert_eq!(session.space_time(Time(100_000)).lines.len(), 5, "all nodes run");
+        assert_eq!(since(&session, Time(100_000)).lines.len(), 5, "all nodes run");
     }
 
     #[test]
     fn a_crashed_node_has_no_line_until_it_starts_again() {
         let session = session("leader-crash", 2_000_000);
-        let whole = session.space_time(Time::ZERO);
+        let whole = since(&session, Time::ZERO);
         let crash = whole.marks.iter().find(|mark| mark.is_crash).expect("the leader crashes");
         let lines: Vec<&NodeSegment> =
             whole.lines.iter().filter(|line| line.node == crash.node).collect();

@@ -20,6 +20,7 @@ pub use report::{Checker, Finding, Report, report, report_of_run};
 pub use search::Search;
 
 use crate::base::scene::Moment;
+use crate::forms::settings;
 use crate::run::scenario_run::ScenarioRun;
 use crate::sources::library;
 use crate::{Error, Scenario, Session};
@@ -137,7 +138,7 @@ pub fn with_knob(session: &Session, knob: &str, value: u64) -> Result<Scenario, 
 }
 
 fn changed(session: &Session, change: impl FnOnce(&mut Scenario)) -> Result<Scenario, Error> {
-    let mut scenario = session.scenario_of_branch();
+    let mut scenario = settings::scenario_of_branch(session);
     // It speaks of the program with which one begins.
     if !session.opened_scenario().library_id.is_empty() {
         scenario.summary.clear();

@@ -3,6 +3,7 @@
 
 use super::random_faults::with_random_faults;
 use super::report::{Checker, Finding, no_program};
+use crate::forms::settings;
 use crate::search::shrink::Shrinker;
 use crate::search::violation_search::SearchState;
 use crate::{Error, Scenario, Session};
@@ -25,7 +26,7 @@ impl Search {
     /// Begins with the program, the settings and the faults of the branch that is shown.
     #[must_use]
     pub fn begin(session: &Session) -> Self {
-        Self::of(&session.scenario_of_branch())
+        Self::of(&settings::scenario_of_branch(session))
     }
 
     /// Begins with those of a scenario's trunk.

@@ -10,7 +10,7 @@ use super::texts::say;
 use crate::base::markup;
 use crate::catalogue::words::count_words;
 use crate::picture::animation::Animator;
-use crate::playground::JournalLine;
+use crate::playground::{self, JournalLine};
 use crate::{Command, Error, Scenario, StepView, StoryView};
 use std::collections::VecDeque;
 
@@ -234,7 +234,7 @@ impl Film {
             let StoryPlayer::Run(session) = &mut self.player else {
                 return self.player.apply(Command::Play);
             };
-            let journal = session.journal();
+            let journal = playground::journal_of(&session);
             let ends = match self.part {
                 FilmPart::WholeRun if self.ends.is_some() => self.ends,
                 FilmPart::WholeRun if journal.iter().any(JournalLine::is_action) => {

@@ -6,7 +6,7 @@ pub mod drawing;
 pub mod film;
 pub mod handout;
 pub(crate) mod json_export;
-pub(crate) mod log_export;
+pub mod log_export;
 pub mod single_file;
 mod story_player;
 mod subtitles;

@@ -121,7 +121,7 @@ impl StoryPlayer {
     pub(super) fn telling(&self) -> Option<Telling> {
         match self {
             Self::Run(session) => Telling::of(session),
-            Self::Swarm(swarm) => Telling::of_swarm(swarm),
+            Self::Swarm(swarm) => swarm.telling(),
         }
     }
 

@@ -4,7 +4,9 @@ use super::film::RUN_MS;
 use crate::base::scene::Moment;
 use crate::catalogue::words::count_words;
 use crate::playground::gist::{first_own_event, moment_before};
-use crate::playground::{Follower, JournalIcon, JournalLine, Narration, split_first_sentence};
+use crate::playground::{
+    self, Follower, JournalIcon, JournalLine, Narration, split_first_sentence,
+};
 use crate::session::received;
 use crate::{Command, Error, Session};
 
@@ -48,7 +50,7 @@ impl Subtitles {
         // The viewer of a film has done nothing.
         received::mark(session);
         if let Some([first, _]) = ends {
-            let journal = session.journal();
+            let journal = playground::journal_of(session);
             let start = moment_before(session, journal.iter().find(|line| line.event == first));
             session.apply(Command::Seek(start))?;
         }

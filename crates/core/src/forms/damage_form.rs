@@ -23,81 +23,82 @@ pub struct DamageForm {
     pub restarts: bool,
 }
 
-impl Session {
-    /// Whether [`Self::damage_forms`] has any. A task of a story cannot be solved by damage.
-    #[must_use]
-    pub fn can_damage(&self, node: NodeId) -> bool {
-        node.index() < self.nodes()
-            && self.task().is_none()
-            && self.damageable(node).next().is_some()
-    }
+/// Whether [`forms_at`] has any. A task of a story cannot be solved by damage.
+#[must_use]
+pub fn can_damage(session: &Session, node: NodeId) -> bool {
+    node.index() < session.nodes()
+        && session.task().is_none()
+        && damageable(session, node).next().is_some()
+}
 
-    /// What can be damaged at a node.
-    #[must_use]
-    pub fn damage_forms(&self, node: NodeId) -> Vec<DamageForm> {
-        if !self.can_damage(node) {
-            return Vec::new();
+/// What can be damaged at a node.
+#[must_use]
+pub fn forms_at(session: &Session, node: NodeId) -> Vec<DamageForm> {
+    if !can_damage(session, node) {
+        return Vec::new();
+    }
+    let play = &session.branch_run().play;
+    let form = |(kind, present): (&DamageKind, Damage)| DamageForm {
+        label: label(session.about(), play.names(), kind.field, present.about),
+        value: kind.value,
+        choices: match kind.value {
+            DamageValue::Node | DamageValue::Source => node_choices(session, node, &present),
+            _ => Vec::new(),
+        },
+        restarts: kind.stored_in == StoredIn::Disk
+            && play.run.view().condition(node) != Condition::Down,
+        present,
+    };
+    damageable(session, node).map(form).collect()
+}
+
+/// The input that gives the field of a form this value.
+///
+/// # Errors
+/// Why it would have no effect.
+pub fn fill_in(
+    session: &Session,
+    node: NodeId,
+    form: &DamageForm,
+    value: &str,
+) -> Result<Input, DamageRefusal> {
+    let damage = Damage::new(&form.present.field, form.present.about, value.trim());
+    check_damage(session, node, &damage)?;
+    Ok(ExtraInput::Damage { node, damage }.into())
+}
+
+fn check_damage(session: &Session, node: NodeId, damage: &Damage) -> Result<(), DamageRefusal> {
+    session.branch_run().play.run.view().check_damage(node, damage)
+}
+
+/// The fields that the node has now, with their present values.
+fn damageable(
+    session: &Session,
+    node: NodeId,
+) -> impl Iterator<Item = (&'static DamageKind, Damage)> {
+    let fields = session.branch_run().play.run.view().node_view(node).fields;
+    let mut found = Vec::new();
+    for kind in session.protocol_entry().damages {
+        if kind.value == DamageValue::Source {
+            found.push((kind, Damage::new(kind.field, None, "")));
         }
-        let play = &self.branch_run().play;
-        let form = |(kind, present): (&DamageKind, Damage)| DamageForm {
-            label: label(self.about(), play.names(), kind.field, present.about),
-            value: kind.value,
-            choices: match kind.value {
-                DamageValue::Node | DamageValue::Source => self.node_choices(node, &present),
-                _ => Vec::new(),
-            },
-            restarts: kind.stored_in == StoredIn::Disk
-                && play.run.view().condition(node) != Condition::Down,
-            present,
-        };
-        self.damageable(node).map(form).collect()
+        let shown = fields.iter().filter(|field| field.id == kind.field);
+        found.extend(shown.map(|field| (kind, present_value(kind, field))));
     }
+    found.into_iter().filter(move |(_, present)| {
+        check_damage(session, node, present) != Err(DamageRefusal::NoSuchField)
+    })
+}
 
-    /// The input that gives the field of a form this value.
-    ///
-    /// # Errors
-    /// Why it would have no effect.
-    pub fn fill_in_damage(
-        &self,
-        node: NodeId,
-        form: &DamageForm,
-        value: &str,
-    ) -> Result<Input, DamageRefusal> {
-        let damage = Damage::new(&form.present.field, form.present.about, value.trim());
-        self.check_damage(node, &damage)?;
-        Ok(ExtraInput::Damage { node, damage }.into())
-    }
-
-    fn check_damage(&self, node: NodeId, damage: &Damage) -> Result<(), DamageRefusal> {
-        self.branch_run().play.run.view().check_damage(node, damage)
-    }
-
-    /// The fields that the node has now, with their present values.
-    fn damageable(&self, node: NodeId) -> impl Iterator<Item = (&'static DamageKind, Damage)> {
-        let fields = self.branch_run().play.run.view().node_view(node).fields;
-        let mut found = Vec::new();
-        for kind in self.protocol_entry().damages {
-            if kind.value == DamageValue::Source {
-                found.push((kind, Damage::new(kind.field, None, "")));
-            }
-            let shown = fields.iter().filter(|field| field.id == kind.field);
-            found.extend(shown.map(|field| (kind, present_value(kind, field))));
-        }
-        found.into_iter().filter(move |(_, present)| {
-            self.check_damage(node, present) != Err(DamageRefusal::NoSuchField)
-        })
-    }
-
-    fn node_choices(&self, node: NodeId, present: &Damage) -> Vec<(String, String)> {
-        let absent = self.absent_nodes();
-        let nodes = (0..).map(NodeId).take(self.nodes()).filter(|other| !absent.contains(other));
-        let choice = |value: String| {
-            let damage = Damage::new(&present.field, present.about, &value);
-            self.check_damage(node, &damage).ok()?;
-            Some((value, damage_value(self.about(), self.branch_run().play.names(), &damage)))
-        };
-        nodes.map(|other| other.to_string()).chain([String::new()]).filter_map(choice).collect()
-    }
+fn node_choices(session: &Session, node: NodeId, present: &Damage) -> Vec<(String, String)> {
+    let absent = session.absent_nodes();
+    let nodes = (0..).map(NodeId).take(session.nodes()).filter(|other| !absent.contains(other));
+    let choice = |value: String| {
+        let damage = Damage::new(&present.field, present.about, &value);
+        check_damage(session, node, &damage).ok()?;
+        Some((value, damage_value(session.about(), session.branch_run().play.names(), &damage)))
+    };
+    nodes.map(|other| other.to_string()).chain([String::new()]).filter_map(choice).collect()
 }
 
 fn present_value(kind: &DamageKind, field: &Field) -> Damage {

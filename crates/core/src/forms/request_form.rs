@@ -31,56 +31,54 @@ pub struct RequestField {
     pub text: String,
 }
 
-impl Session {
-    /// All kinds of requests, each with an example.
-    #[must_use]
-    pub fn request_forms(&self) -> Vec<RequestForm> {
-        let examples = (self.protocol_entry().example_requests)();
-        examples.into_iter().map(|example| self.request_form(example)).collect()
-    }
+/// All kinds of requests, each with an example.
+#[must_use]
+pub fn all(session: &Session) -> Vec<RequestForm> {
+    let examples = (session.protocol_entry().example_requests)();
+    examples.into_iter().map(|example| form_for(session, example)).collect()
+}
 
-    fn request_form(&self, whole: Value) -> RequestForm {
-        let about = self.about();
-        let view =
-            self.protocol_entry().view_request(&whole).expect("the protocol writes what it reads");
-        let name = about.requests[usize::from(view.kind)].id.replace('-', " ");
-        let fields = whole.as_object().into_iter().flatten().map(|(key, value)| RequestField {
-            key: key.clone(),
-            is_number: value.is_number(),
-            is_dotted: value.as_str().is_some_and(|text| text.contains('.')),
-            label: word(&["request-field", key]),
-            text: value.as_str().map_or_else(|| value.to_string(), str::to_owned),
-        });
-        RequestForm { name, fields: fields.collect(), whole }
-    }
+fn form_for(session: &Session, whole: Value) -> RequestForm {
+    let about = session.about();
+    let view =
+        session.protocol_entry().view_request(&whole).expect("the protocol writes what it reads");
+    let name = about.requests[usize::from(view.kind)].id.replace('-', " ");
+    let fields = whole.as_object().into_iter().flatten().map(|(key, value)| RequestField {
+        key: key.clone(),
+        is_number: value.is_number(),
+        is_dotted: value.as_str().is_some_and(|text| text.contains('.')),
+        label: word(&["request-field", key]),
+        text: value.as_str().map_or_else(|| value.to_string(), str::to_owned),
+    });
+    RequestForm { name, fields: fields.collect(), whole }
+}
 
-    /// The input in which a client asks a node for this, and what that is as a sentence.
-    ///
-    /// # Errors
-    /// What is wrong with the fields.
-    pub fn fill_in_request(
-        &self,
-        node: NodeId,
-        form: &RequestForm,
-    ) -> Result<(Input, String), Error> {
-        // Only the form refuses such a name: a stored run that has one must still open.
-        let names = form.fields.iter().filter(|field| field.is_dotted);
-        let mut names = names.map(|field| field.text.trim()).filter(|name| !name.is_empty());
-        if let Some(name) = names.find(|name| name.split('.').any(str::is_empty)) {
-            return Err(Error::new(say("lab-empty-name-part", &[("name", name.into())])));
-        }
-        let request = form.filled_in();
-        let input = Input::request(node, Some(request.clone()));
-        self.protocol_entry().decode_input(&input, self.nodes())?;
-        let view = self.protocol_entry().view_request(&request)?;
-        let about = self.about();
-        let kind = &about.requests[usize::from(view.kind)];
-        let mut arguments = vec![("client", "c1".into()), ("node", self.names().node(node))];
-        let values = kind.args.iter().zip(view.args);
-        arguments
-            .extend(values.map(|(name, value)| (*name, self.names().argument(about.id, value))));
-        Ok((input, say_parts(&[about.id, "request", kind.id], &arguments)))
+/// The input in which a client asks a node for this, and what that is as a sentence.
+///
+/// # Errors
+/// What is wrong with the fields.
+pub fn fill_in(
+    session: &Session,
+    node: NodeId,
+    form: &RequestForm,
+) -> Result<(Input, String), Error> {
+    // Only the form refuses such a name: a stored run that has one must still open.
+    let names = form.fields.iter().filter(|field| field.is_dotted);
+    let mut names = names.map(|field| field.text.trim()).filter(|name| !name.is_empty());
+    if let Some(name) = names.find(|name| name.split('.').any(str::is_empty)) {
+        return Err(Error::new(say("lab-empty-name-part", &[("name", name.into())])));
     }
+    let request = form.filled_in();
+    let input = Input::request(node, Some(request.clone()));
+    session.protocol_entry().decode_input(&input, session.nodes())?;
+    let view = session.protocol_entry().view_request(&request)?;
+    let about = session.about();
+    let kind = &about.requests[usize::from(view.kind)];
+    let mut arguments = vec![("client", "c1".into()), ("node", session.names().node(node))];
+    let values = kind.args.iter().zip(view.args);
+    arguments
+        .extend(values.map(|(name, value)| (*name, session.names().argument(about.id, value))));
+    Ok((input, say_parts(&[about.id, "request", kind.id], &arguments)))
 }
 
 impl RequestForm {
@@ -116,8 +114,8 @@ mod tests {
     #[test]
     fn a_request_of_each_kind_is_offered_and_can_be_sent_as_it_is() {
         let raft = session("raft");
-        let sentences = raft.request_forms().into_iter().map(|form| {
-            let (_, sentence) = raft.fill_in_request(NodeId(1), &form).expect("it is valid");
+        let sentences = all(&raft).into_iter().map(|form| {
+            let (_, sentence) = fill_in(&raft, NodeId(1), &form).expect("it is valid");
             format!("{}: {sentence}", form.name)
         });
         let sentences: Vec<String> = sentences.collect();
@@ -125,8 +123,8 @@ mod tests {
         assert_eq!(sentences.len(), 8);
         for protocol in crate::library().iter().map(|row| row.protocol) {
             let session = session(protocol);
-            for form in session.request_forms() {
-                assert!(session.fill_in_request(NodeId(0), &form).is_ok(), "{protocol}");
+            for form in all(&session) {
+                assert!(fill_in(&session, NodeId(0), &form).is_ok(), "{protocol}");
             }
         }
     }
@@ -134,10 +132,10 @@ mod tests {
     #[test]
     fn what_is_wrong_is_said_with_the_name_of_the_field() {
         let raft = session("raft");
-        let mut write = raft.request_forms().swap_remove(0);
+        let mut write = all(&raft).swap_remove(0);
         let mut refused = |field: usize, text: &str| {
             let before = std::mem::replace(&mut write.fields[field].text, text.to_owned());
-            let result = raft.fill_in_request(NodeId(0), &write);
+            let result = fill_in(&raft, NodeId(0), &write);
             write.fields[field].text = before;
             result.expect_err("it is wrong").to_string()
         };

@@ -12,7 +12,13 @@ mod network;
 mod planned_inputs;
 mod scenario_settings;
 
-pub use network::{NetworkSetting, SettingScope};
+pub(crate) use as_text::as_text;
+pub use bandwidth::{bandwidth, bandwidth_input};
+pub(crate) use giving_way::resize_partitions;
+pub use interventions::{intervention_count, intervention_settings, without_intervention};
+pub use network::{NetworkSetting, SettingScope, network_parts, with_group, without_part};
+pub(crate) use network::{network_value, set_network_value};
+pub(crate) use scenario_settings::{knob_rows, network_rows, seed_row, set};
 
 pub(super) use planned_inputs::planned_inputs;
 
@@ -91,125 +97,126 @@ pub enum SettingUnit {
     Switch,
 }
 
-impl Session {
-    /// The knobs of the protocol, first those for its rules as they are, then the rules that can be
-    /// broken.
-    #[must_use]
-    pub fn knob_settings(&self) -> [Vec<SettingRow>; 2] {
-        self.opened_scenario().knob_rows(self.protocol_entry())
-    }
+/// The knobs of the protocol, first those for its rules as they are, then the rules that can be
+/// broken.
+#[must_use]
+pub fn knob_settings(session: &Session) -> [Vec<SettingRow>; 2] {
+    knob_rows(session.opened_scenario(), session.protocol_entry())
+}
 
-    /// The values of a setting by their names, if it is a choice. They are the words in the knob's
-    /// label; without those, the names that scenario files have.
-    #[must_use]
-    pub fn setting_choice(&self, setting: Setting) -> Option<SettingChoice> {
-        let Setting::Knob(knob) = setting else { return None };
-        let names = self.protocol_entry().choice_names(knob)?;
-        let (name, in_label) = self.protocol_entry().label_and_values(knob);
-        let option = |(own, number): (&&str, u64)| {
-            let in_label = in_label.iter().find(|(_, of)| *of == number);
-            in_label.map_or(*own, |(words, _)| words).to_owned()
-        };
-        Some(SettingChoice { name, options: names.iter().zip(0..).map(option).collect() })
-    }
+/// The values of a setting by their names, if it is a choice. They are the words in the knob's
+/// label; without those, the names that scenario files have.
+#[must_use]
+pub fn setting_choice(session: &Session, setting: Setting) -> Option<SettingChoice> {
+    let Setting::Knob(knob) = setting else { return None };
+    let names = session.protocol_entry().choice_names(knob)?;
+    let (name, in_label) = session.protocol_entry().label_and_values(knob);
+    let option = |(own, number): (&&str, u64)| {
+        let in_label = in_label.iter().find(|(_, of)| *of == number);
+        in_label.map_or(*own, |(words, _)| words).to_owned()
+    };
+    Some(SettingChoice { name, options: names.iter().zip(0..).map(option).collect() })
+}
 
-    /// The same row with the size of a majority, if it is a quorum whose value 0 stands for that.
-    #[must_use]
-    pub fn with_real_value(&self, row: SettingRow) -> SettingRow {
-        let protocol = self.protocol_entry();
-        let majority = || {
-            let place = protocol.knobs.iter().position(|knob| {
-                row.setting == Setting::Knob(knob.id) && knob.id.ends_with("_quorum")
-            });
-            let place = place.filter(|_| row.unit == SettingUnit::Count && row.value == 0)?;
-            let values = protocol.values(self.opened_scenario()).ok()?;
-            let members = |size| (protocol.members)(&giving_way::with(&values, place, size));
-            // The largest quorum has all that can vote.
-            (1..=row.max).rfind(|size| members(*size).is_ok()).map(|voters| voters / 2 + 1)
-        };
-        match majority() {
-            Some(value) => SettingRow { value, default: value, ..row },
-            None => row,
-        }
+/// The same row with the size of a majority, if it is a quorum whose value 0 stands for that.
+#[must_use]
+pub fn with_real_value(session: &Session, row: SettingRow) -> SettingRow {
+    let protocol = session.protocol_entry();
+    let majority = || {
+        let place = protocol
+            .knobs
+            .iter()
+            .position(|knob| row.setting == Setting::Knob(knob.id) && knob.id.ends_with("_quorum"));
+        let place = place.filter(|_| row.unit == SettingUnit::Count && row.value == 0)?;
+        let values = protocol.values(session.opened_scenario()).ok()?;
+        let members = |size| (protocol.members)(&giving_way::with(&values, place, size));
+        // The largest quorum has all that can vote.
+        (1..=row.max).rfind(|size| members(*size).is_ok()).map(|voters| voters / 2 + 1)
+    };
+    match majority() {
+        Some(value) => SettingRow { value, default: value, ..row },
+        None => row,
     }
+}
 
-    /// The names of all settings.
-    #[must_use]
-    pub fn setting_names(&self) -> Vec<String> {
-        let knobs = self.knob_settings().into_iter().flatten();
-        let rows = knobs.chain(self.network_settings(SettingScope::All));
-        rows.chain(self.other_settings()).map(|row| row.name).collect()
-    }
+/// The names of all settings.
+#[must_use]
+pub fn setting_names(session: &Session) -> Vec<String> {
+    let knobs = knob_settings(session).into_iter().flatten();
+    let rows = knobs.chain(network_settings(session, SettingScope::All));
+    rows.chain(other_settings(session)).map(|row| row.name).collect()
+}
 
-    /// The settings of the network for a part of the cluster.
-    #[must_use]
-    pub fn network_settings(&self, part: SettingScope) -> Vec<SettingRow> {
-        self.opened_scenario().network_rows(part)
-    }
+/// The settings of the network for a part of the cluster.
+#[must_use]
+pub fn network_settings(session: &Session, part: SettingScope) -> Vec<SettingRow> {
+    network_rows(session.opened_scenario(), part)
+}
 
-    /// How often clients ask and what, and the seed.
-    #[must_use]
-    pub fn other_settings(&self) -> Vec<SettingRow> {
-        let (row, count) = (other_row, SettingUnit::Count);
-        let every = self.opened_scenario().workload.map_or(0, |workload| workload.every.0 / 1_000);
-        let every =
-            row(Setting::RequestsEvery, "requests", SettingUnit::Millis, every, [0, 0, 60_000]);
-        let mut rows = if self.takes_requests() { vec![every] } else { Vec::new() };
-        if let Some(workload) = self.opened_scenario().workload {
-            let clients = u64::from(workload.clients);
-            let most = u64::from(Workload::CLIENTS_MAX);
-            rows.push(row(Setting::Clients, "clients", count, clients, [1, 1, most]));
-        }
-        if let Some(usual) = (self.protocol_entry().sample_reads)() {
-            let reads = self.opened_scenario().workload.and_then(|workload| workload.reads_ppm);
-            let reads = reads.map_or(usual, |ppm| u64::from(ppm) / PPM_PER_CENT);
-            rows.push(row(Setting::Reads, "reads", SettingUnit::Percent, reads, [0, usual, 100]));
-        }
-        rows.push(self.opened_scenario().seed_row());
-        rows
+/// How often clients ask and what, and the seed.
+#[must_use]
+pub fn other_settings(session: &Session) -> Vec<SettingRow> {
+    let (row, count) = (other_row, SettingUnit::Count);
+    let every = session.opened_scenario().workload.map_or(0, |workload| workload.every.0 / 1_000);
+    let every = row(Setting::RequestsEvery, "requests", SettingUnit::Millis, every, [0, 0, 60_000]);
+    let mut rows = if session.takes_requests() { vec![every] } else { Vec::new() };
+    if let Some(workload) = session.opened_scenario().workload {
+        let clients = u64::from(workload.clients);
+        let most = u64::from(Workload::CLIENTS_MAX);
+        rows.push(row(Setting::Clients, "clients", count, clients, [1, 1, most]));
     }
+    if let Some(usual) = (session.protocol_entry().sample_reads)() {
+        let reads = session.opened_scenario().workload.and_then(|workload| workload.reads_ppm);
+        let reads = reads.map_or(usual, |ppm| u64::from(ppm) / PPM_PER_CENT);
+        rows.push(row(Setting::Reads, "reads", SettingUnit::Percent, reads, [0, usual, 100]));
+    }
+    rows.push(seed_row(session.opened_scenario()));
+    rows
+}
 
-    /// The scenario with another value for a setting, which opens at the same time. It has the
-    /// interventions of the branch that is shown, as far as they still make sense.
-    ///
-    /// A value that gives up a guarantee turns on the switch that allows it, and one that
-    /// contradicts another knob moves that knob to the nearest valid value.
-    ///
-    /// # Errors
-    /// Why this value is impossible, in words for the user.
-    pub fn with_setting(&self, row: &SettingRow, value: u64) -> Result<Scenario, Error> {
-        let mut scenario = self.scenario_of_branch();
-        scenario.set(self.protocol_entry(), row, value)?;
-        match row.setting {
-            Setting::Knob(_) | Setting::Seed => self.following_script(scenario),
-            _ => Ok(scenario),
-        }
+/// The scenario with another value for a setting, which opens at the same time. It has the
+/// interventions of the branch that is shown, as far as they still make sense.
+///
+/// A value that gives up a guarantee turns on the switch that allows it, and one that
+/// contradicts another knob moves that knob to the nearest valid value.
+///
+/// # Errors
+/// Why this value is impossible, in words for the user.
+pub fn with_setting(session: &Session, row: &SettingRow, value: u64) -> Result<Scenario, Error> {
+    let mut scenario = scenario_of_branch(session);
+    set(&mut scenario, session.protocol_entry(), row, value)?;
+    match row.setting {
+        Setting::Knob(_) | Setting::Seed => following_script(session, scenario),
+        _ => Ok(scenario),
     }
+}
 
-    /// Plays this session's script, if it has one, with the seed and the knobs of a changed run.
-    /// A script decides its nodes, so a run with more or fewer of them keeps only its inputs.
-    pub(crate) fn following_script(&self, mut changed: Scenario) -> Result<Scenario, Error> {
-        let (own, protocol) = (self.opened_scenario(), self.protocol_entry());
-        if own.script().is_some() && protocol.members(own)? == protocol.members(&changed)? {
-            changed.staging.script.clone_from(&own.staging.script);
-            changed = script::replayed(&changed)?;
-            changed.remove_story();
-        }
-        Ok(changed)
+/// Plays this session's script, if it has one, with the seed and the knobs of a changed run.
+/// A script decides its nodes, so a run with more or fewer of them keeps only its inputs.
+pub(crate) fn following_script(
+    session: &Session,
+    mut changed: Scenario,
+) -> Result<Scenario, Error> {
+    let (own, protocol) = (session.opened_scenario(), session.protocol_entry());
+    if own.script().is_some() && protocol.members(own)? == protocol.members(&changed)? {
+        changed.staging.script.clone_from(&own.staging.script);
+        changed = script::replayed(&changed)?;
+        changed.remove_story();
     }
+    Ok(changed)
+}
 
-    /// The scenario of the branch that is shown, without the others. The interventions of the user
-    /// belong to it as those of any other scenario do.
-    pub(crate) fn branch_as_scenario(&self) -> Scenario {
-        let inputs = planned_inputs(&self.branch_run().play);
-        Scenario { inputs, ..self.scenario().without_positions() }
-    }
+/// The scenario of the branch that is shown, without the others. The interventions of the user
+/// belong to it as those of any other scenario do.
+pub(crate) fn branch_as_scenario(session: &Session) -> Scenario {
+    let inputs = planned_inputs(&session.branch_run().play);
+    Scenario { inputs, ..session.scenario().without_positions() }
+}
 
-    /// The same to be played with other settings, up to the same time. What was done to a message
-    /// is done again if the same message is sent, and has no effect otherwise.
-    pub(crate) fn scenario_of_branch(&self) -> Scenario {
-        Scenario { open_us: Some(self.moment().time), ..self.branch_as_scenario() }
-    }
+/// The same to be played with other settings, up to the same time. What was done to a message
+/// is done again if the same message is sent, and has no effect otherwise.
+pub(crate) fn scenario_of_branch(session: &Session) -> Scenario {
+    Scenario { open_us: Some(session.moment().time), ..branch_as_scenario(session) }
 }
 
 /// The row of a setting that is neither a knob nor about the network.

@@ -1,7 +1,7 @@
 //! The sentence that says what the new value of a control changes, and how to see it.
 
-use super::control_changes::{knob_controls, size_control};
-use super::controls::ControlRow;
+use super::control_changes::{knob_controls, network_in_force, size_control};
+use super::controls::{ControlRow, controls_of};
 use super::sentence_row::SentenceRow;
 use crate::base::typography::group_digits;
 use crate::catalogue::protocol_catalogue;
@@ -51,8 +51,8 @@ pub fn explain_swarm_change(swarm: &Scenario, before: &ControlRow) -> Option<Sen
 /// The arguments that [`explain_change`] gives to its message, for tests.
 #[must_use]
 pub fn change_arguments(session: &Session, before: &ControlRow) -> Option<Arguments> {
-    let latency_us = session.network_in_force().latency_us[1];
-    arguments(numbers(session.opened_scenario(), &session.controls(), latency_us), before)
+    let latency_us = network_in_force(session).latency_us[1];
+    arguments(numbers(session.opened_scenario(), &controls_of(session), latency_us), before)
 }
 
 fn sentence(protocol: &str, control: &ControlRow, arguments: &Arguments) -> Option<SentenceRow> {

@@ -1,8 +1,9 @@
 //! What happens when the reader moves a control: inputs at this moment, or another run.
 
-use super::controls::{ControlEffect, ControlRow};
+use super::controls::{ControlEffect, ControlRow, controls_of};
 use super::wording::say;
 use crate::catalogue::protocol_catalogue::{self, start_scene};
+use crate::forms::settings;
 use crate::scenario::Network;
 use crate::scenario::sites::SPARES;
 use crate::settings::{NetworkSetting, Setting, SettingScope};
@@ -29,138 +30,140 @@ pub enum ControlChange {
     Scenario(Box<Scenario>),
 }
 
-impl Session {
-    /// How one of [`Session::controls`] gets this value. The session does not change.
-    ///
-    /// # Errors
-    /// Why that is impossible now, in words for the reader.
-    pub fn control_change(&self, control: &ControlRow, value: u64) -> Result<ControlChange, Error> {
-        let scenario = match (control.effect(value), control.row.setting) {
-            (ControlEffect::Replays, _) => self.replayed_with(control, value)?,
-            (ControlEffect::Restarts, _) => {
-                let network = self.network_in_force();
-                with_size(&Scenario { network, ..self.branch_as_scenario() }, value)?
-            }
-            (ControlEffect::FromNowOn, Setting::Network(_, setting)) => {
-                let value = value.clamp(control.row.min, control.row.max);
-                return Ok(ControlChange::Inputs(vec![self.network_input(setting, value)]));
-            }
-            (ControlEffect::FromNowOn, _) => {
-                let resize = control.control.resizes.iter().find(|(size, _)| *size == value);
-                return match &resize.expect("only a resize changes a knob during a run").1 {
-                    Ok(resize) => self.resize_inputs(resize, value).map(ControlChange::Inputs),
-                    Err(reason) => {
-                        let play = &self.branch_run().play;
-                        Err(Error::new(say(play, "control", &Phrase::new(reason))))
-                    }
-                };
-            }
-        };
-        Ok(ControlChange::Scenario(Box::new(scenario)))
-    }
+/// How one of `controls_of` gets this value. The session does not change.
+///
+/// # Errors
+/// Why that is impossible now, in words for the reader.
+pub fn control_change(
+    session: &Session,
+    control: &ControlRow,
+    value: u64,
+) -> Result<ControlChange, Error> {
+    let scenario = match (control.effect(value), control.row.setting) {
+        (ControlEffect::Replays, _) => replayed_with(session, control, value)?,
+        (ControlEffect::Restarts, _) => {
+            let network = network_in_force(session);
+            with_size(&Scenario { network, ..settings::branch_as_scenario(session) }, value)?
+        }
+        (ControlEffect::FromNowOn, Setting::Network(_, setting)) => {
+            let value = value.clamp(control.row.min, control.row.max);
+            return Ok(ControlChange::Inputs(vec![network_input(session, setting, value)]));
+        }
+        (ControlEffect::FromNowOn, _) => {
+            let resize = control.control.resizes.iter().find(|(size, _)| *size == value);
+            return match &resize.expect("only a resize changes a knob during a run").1 {
+                Ok(resize) => resize_inputs(session, resize, value).map(ControlChange::Inputs),
+                Err(reason) => {
+                    let play = &session.branch_run().play;
+                    Err(Error::new(say(play, "control", &Phrase::new(reason))))
+                }
+            };
+        }
+    };
+    Ok(ControlChange::Scenario(Box::new(scenario)))
+}
 
-    /// The scenario's network with the loss, duplication, latency and data centres of this moment.
-    pub(super) fn network_in_force(&self) -> Network {
-        let play = &self.branch_run().play;
-        let config = play.network().config;
-        Network {
-            overrides: play.distances().overrides_in(&self.opened_scenario().network),
-            latency_us: [config.latency.min.0, config.latency.max.0],
-            loss_ppm: config.loss_ppm,
-            duplicate_ppm: config.duplicate_ppm,
-            ..self.opened_scenario().network.clone()
+/// The scenario's network with the loss, duplication, latency and data centres of this moment.
+pub(super) fn network_in_force(session: &Session) -> Network {
+    let play = &session.branch_run().play;
+    let config = play.network().config;
+    Network {
+        overrides: play.distances().overrides_in(&session.opened_scenario().network),
+        latency_us: [config.latency.min.0, config.latency.max.0],
+        loss_ppm: config.loss_ppm,
+        duplicate_ppm: config.duplicate_ppm,
+        ..session.opened_scenario().network.clone()
+    }
+}
+
+fn network_input(session: &Session, setting: NetworkSetting, value: u64) -> Input {
+    let mut network = session.opened_scenario().network.clone();
+    let [min, max] = network.latency_us;
+    settings::set_network_value(&mut network, SettingScope::All, setting, value);
+    match setting {
+        NetworkSetting::Loss => Input::Loss { ppm: network.loss_ppm },
+        NetworkSetting::Duplicates => Input::Duplication { ppm: network.duplicate_ppm },
+        _ => {
+            // The shortest latency keeps its proportion to the longest.
+            let max_us = network.latency_us[1];
+            Input::Latency { min_us: (max_us.saturating_mul(min) / max).max(1), max_us }
         }
     }
+}
 
-    fn network_input(&self, setting: NetworkSetting, value: u64) -> Input {
-        let mut network = self.opened_scenario().network.clone();
-        let [min, max] = network.latency_us;
-        network.set(SettingScope::All, setting, value);
-        match setting {
-            NetworkSetting::Loss => Input::Loss { ppm: network.loss_ppm },
-            NetworkSetting::Duplicates => Input::Duplication { ppm: network.duplicate_ppm },
-            _ => {
-                // The shortest latency keeps its proportion to the longest.
-                let max_us = network.latency_us[1];
-                Input::Latency { min_us: (max_us.saturating_mul(min) / max).max(1), max_us }
-            }
+fn resize_inputs(session: &Session, resize: &Resize, size: u64) -> Result<Vec<Input>, Error> {
+    let Resize { node: asked, request, joining, shut_down, .. } = resize;
+    let is_down = |node| session.simulated_condition(node) == Condition::Down;
+    let returning = joining.iter().copied().filter(|node| is_down(*node));
+    let mut inputs: Vec<Input> = returning.map(|node| Input::Restart { node }).collect();
+    let mut sides = sides_as_cut(session);
+    if let Some(own) = sides.iter().position(|side| side.contains(asked))
+        && joining.iter().any(|node| !sides[own].contains(node))
+    {
+        sides.iter_mut().for_each(|side| side.retain(|node| !joining.contains(node)));
+        sides[own].extend(joining);
+        sides.retain(|side| !side.is_empty());
+        if sides.len() > 1 {
+            inputs.push(Input::cut(&sides));
+        } else {
+            inputs.extend(crate::moves::end_partition(session));
         }
     }
+    inputs.push(match request {
+        Some(json) => Input::request(*asked, Some(crate::base::read_json::parse(json)?)),
+        None => Input::members(NodeId(u32::try_from(size - 1).expect("it counts nodes"))),
+    });
+    let running = shut_down.iter().copied().filter(|node| !is_down(*node));
+    inputs.extend(running.map(|node| Input::Crash { node }));
+    Ok(inputs)
+}
 
-    fn resize_inputs(&self, resize: &Resize, size: u64) -> Result<Vec<Input>, Error> {
-        let Resize { node: asked, request, joining, shut_down, .. } = resize;
-        let is_down = |node| self.simulated_condition(node) == Condition::Down;
-        let returning = joining.iter().copied().filter(|node| is_down(*node));
-        let mut inputs: Vec<Input> = returning.map(|node| Input::Restart { node }).collect();
-        let mut sides = self.sides_as_cut();
-        if let Some(own) = sides.iter().position(|side| side.contains(asked))
-            && joining.iter().any(|node| !sides[own].contains(node))
-        {
-            sides.iter_mut().for_each(|side| side.retain(|node| !joining.contains(node)));
-            sides[own].extend(joining);
-            sides.retain(|side| !side.is_empty());
-            if sides.len() > 1 {
-                inputs.push(Input::cut(&sides));
-            } else {
-                inputs.extend(crate::moves::end_partition(self));
-            }
-        }
-        inputs.push(match request {
-            Some(json) => Input::request(*asked, Some(crate::base::read_json::parse(json)?)),
-            None => Input::members(NodeId(u32::try_from(size - 1).expect("it counts nodes"))),
-        });
-        let running = shut_down.iter().copied().filter(|node| !is_down(*node));
-        inputs.extend(running.map(|node| Input::Crash { node }));
-        Ok(inputs)
-    }
+/// The sides of the partition in the order of its input, which is their order in the picture.
+pub(super) fn sides_as_cut(session: &Session) -> Vec<Vec<NodeId>> {
+    let run = &session.branch_run().play.run;
+    let mut done = run.inputs()[..run.view().inputs_done()].iter().rev();
+    let groups = done.find_map(|scheduled| match &scheduled.input {
+        faultline_sim::Input::Cut { groups } => Some(&groups[..]),
+        _ => None,
+    });
+    let mut sides = run.view().network().sides();
+    sides.sort_by_key(|side| {
+        let groups = groups.unwrap_or_default().iter();
+        groups.take_while(|group| !group.contains(&Party::Node(side[0]))).count()
+    });
+    sides
+}
 
-    /// The sides of the partition in the order of its input, which is their order in the picture.
-    pub(super) fn sides_as_cut(&self) -> Vec<Vec<NodeId>> {
-        let run = &self.branch_run().play.run;
-        let mut done = run.inputs()[..run.view().inputs_done()].iter().rev();
-        let groups = done.find_map(|scheduled| match &scheduled.input {
-            faultline_sim::Input::Cut { groups } => Some(&groups[..]),
-            _ => None,
-        });
-        let mut sides = run.view().network().sides();
-        sides.sort_by_key(|side| {
-            let groups = groups.unwrap_or_default().iter();
-            groups.take_while(|group| !group.contains(&Party::Node(side[0]))).count()
-        });
-        sides
+/// The run with another value and the same actions. It opens at the last of them, so that the
+/// reader sees what comes of it under the new value.
+fn replayed_with(session: &Session, control: &ControlRow, value: u64) -> Result<Scenario, Error> {
+    let mut scenario = settings::with_setting(session, &control.row, value)?;
+    if control.is_size() {
+        // An earlier change of the size would overrule this one.
+        scenario.inputs.retain(|it| !matches!(it.input.decode(), Intervention::Members { .. }));
     }
+    open_at_last_action(session, &mut scenario);
+    if has_membership_of(session, &scenario)? {
+        return Ok(scenario);
+    }
+    // The actions no longer apply, so the cluster starts with the size that its slider shows.
+    let start = start_of(&scenario)?;
+    let mut start = keeping_settings(session, &start).unwrap_or(start);
+    settings::set(&mut start, session.protocol_entry(), &control.row, value)?;
+    Ok(start)
+}
 
-    /// The run with another value and the same actions. It opens at the last of them, so that the
-    /// reader sees what comes of it under the new value.
-    fn replayed_with(&self, control: &ControlRow, value: u64) -> Result<Scenario, Error> {
-        let mut scenario = self.with_setting(&control.row, value)?;
-        if control.is_size() {
-            // An earlier change of the size would overrule this one.
-            scenario.inputs.retain(|it| !matches!(it.input.decode(), Intervention::Members { .. }));
-        }
-        open_at_last_action(self, &mut scenario);
-        if self.has_membership_of(&scenario)? {
-            return Ok(scenario);
-        }
-        // The actions no longer apply, so the cluster starts with the size that its slider shows.
-        let start = start_of(&scenario)?;
-        let mut start = keeping_settings(self, &start).unwrap_or(start);
-        start.set(self.protocol_entry(), &control.row, value)?;
-        Ok(start)
-    }
-
-    /// Whether a replay opens with as many members as this run has. A request to change them fails
-    /// if the node that was asked is no longer the leader.
-    fn has_membership_of(&self, replay: &Scenario) -> Result<bool, Error> {
-        let members = |session: &Self| {
-            let mut controls = session.controls().into_iter();
-            controls.find(ControlRow::asks_for_members).map(|control| control.row.value)
-        };
-        let Some(own) = members(self) else { return Ok(true) };
-        let mut replayed = Self::open(replay.clone())?;
-        let is_too_long = (0..CHECKED_EVENTS_MAX / 1_000).all(|_| replayed.work(1_000));
-        Ok(is_too_long || members(&replayed) == Some(own))
-    }
+/// Whether a replay opens with as many members as this run has. A request to change them fails
+/// if the node that was asked is no longer the leader.
+fn has_membership_of(session: &Session, replay: &Scenario) -> Result<bool, Error> {
+    let members = |session: &Session| {
+        let mut controls = controls_of(session).into_iter();
+        controls.find(ControlRow::asks_for_members).map(|control| control.row.value)
+    };
+    let Some(own) = members(session) else { return Ok(true) };
+    let mut replayed = Session::open(replay.clone())?;
+    let is_too_long = (0..CHECKED_EVENTS_MAX / 1_000).all(|_| replayed.work(1_000));
+    Ok(is_too_long || members(&replayed) == Some(own))
 }
 
 /// Lets a replay of a session open at the last action that the reader has seen.
@@ -178,13 +181,13 @@ pub fn keeping_settings(session: &Session, start: &Scenario) -> Option<Scenario>
     let Scenario { config, workload, seed, .. } = session.opened_scenario();
     let mut kept = Scenario {
         config: config.clone(),
-        network: session.network_in_force(),
+        network: network_in_force(session),
         workload: *workload,
         seed: *seed,
         ..start.clone().without_positions()
     };
     kept.inputs.iter_mut().for_each(|scheduled| scheduled.after = None);
-    for size in session.controls().iter().filter(|control| !control.control.resizes.is_empty()) {
+    for size in controls_of(session).iter().filter(|control| !control.control.resizes.is_empty()) {
         kept.config.insert(size.id.to_owned(), size.row.value);
     }
     kept.resize_sites(Some(session.nodes()));
@@ -197,7 +200,7 @@ pub fn keeping_settings(session: &Session, start: &Scenario) -> Option<Scenario>
 /// The slider that takes a scenario from a few nodes to a swarm, if its protocol has one.
 #[must_use]
 pub fn size_control(scenario: &Scenario) -> Option<ControlRow> {
-    let controls = Session::open(start_of(scenario).ok()?).ok()?.controls();
+    let controls = controls_of(&Session::open(start_of(scenario).ok()?).ok()?);
     let mut control = controls.into_iter().find(ControlRow::is_size)?;
     control.control.resizes.clear();
     control.show(scenario.config.get(control.id).copied().unwrap_or(control.row.default));
@@ -209,13 +212,15 @@ pub fn size_control(scenario: &Scenario) -> Option<ControlRow> {
 #[must_use]
 pub fn knob_controls(scenario: &Scenario) -> Vec<ControlRow> {
     let Ok(session) = start_of(scenario).and_then(Session::open) else { return Vec::new() };
-    let mut controls = session.controls();
+    let mut controls = controls_of(&session);
     controls.retain_mut(|control| {
         let value = match control.row.setting {
             Setting::Knob(id) if !control.is_size() => {
                 scenario.config.get(id).copied().unwrap_or(control.row.default)
             }
-            Setting::Network(scope, setting) => scenario.network.value(scope, setting),
+            Setting::Network(scope, setting) => {
+                settings::network_value(&scenario.network, scope, setting)
+            }
             _ => return false,
         };
         control.show(value);

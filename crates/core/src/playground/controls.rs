@@ -1,9 +1,12 @@
 //! The few settings that a playground keeps in sight.
 
+use super::control_changes::network_in_force;
+use super::narration::run_at;
 use super::round_values;
 use super::wording::say;
+use crate::Session;
+use crate::forms::settings;
 use crate::settings::{NetworkSetting, Setting, SettingChoice, SettingRow, SettingScope};
-use crate::{Scenario, Session};
 use faultline_kernel::illustration::Phrase;
 use faultline_kernel::playground::{Control, Controlled};
 
@@ -98,64 +101,58 @@ impl ControlRow {
     }
 }
 
-impl Session {
-    /// The controls of the playground; none if the protocol has no playground.
-    #[must_use]
-    pub fn controls(&self) -> Vec<ControlRow> {
-        self.control_rows(&self.run_at().playground().unwrap_or_default().controls)
-    }
+/// The controls of the playground; none if the protocol has no playground.
+#[must_use]
+pub fn controls_of(session: &Session) -> Vec<ControlRow> {
+    control_rows(session, &run_at(session).playground().unwrap_or_default().controls)
+}
 
-    pub(super) fn control_rows(&self, controls: &[Control]) -> Vec<ControlRow> {
-        let knobs = self.knob_settings().into_iter().flatten();
-        let others = [self.network_settings(SettingScope::All), self.other_settings()].concat();
-        let rows: Vec<SettingRow> = knobs.chain(others).collect();
-        controls.iter().filter_map(|control| self.control_row(control, &rows)).collect()
-    }
+pub(super) fn control_rows(session: &Session, controls: &[Control]) -> Vec<ControlRow> {
+    let knobs = settings::knob_settings(session).into_iter().flatten();
+    let others =
+        [settings::network_settings(session, SettingScope::All), settings::other_settings(session)]
+            .concat();
+    let rows: Vec<SettingRow> = knobs.chain(others).collect();
+    controls.iter().filter_map(|control| control_row(session, control, &rows)).collect()
+}
 
-    /// What may go wrong with the settings of this run, if they give up a guarantee.
-    #[must_use]
-    pub fn caution(&self) -> Option<String> {
-        let caution = self.run_at().playground()?.caution.or_else(|| {
-            let [_, rules] = self.knob_settings();
-            let property = rules.into_iter().find(|rule| rule.value > 0)?.breaks?;
-            Some(Phrase::new("rule-is-off").with_phrase("property", Phrase::text(property)))
-        })?;
-        Some(say(&self.branch_run().play, "caution", &caution))
-    }
+/// What may go wrong with the settings of this run, if they give up a guarantee.
+#[must_use]
+pub fn caution_of(session: &Session) -> Option<String> {
+    let caution = run_at(session).playground()?.caution.or_else(|| {
+        let [_, rules] = settings::knob_settings(session);
+        let property = rules.into_iter().find(|rule| rule.value > 0)?.breaks?;
+        Some(Phrase::new("rule-is-off").with_phrase("property", Phrase::text(property)))
+    })?;
+    Some(say(&session.branch_run().play, "caution", &caution))
+}
 
-    /// The scenario without what the reader has done since it was opened, to start again from.
-    #[must_use]
-    pub fn scenario_as_opened(&self) -> Scenario {
-        self.opened_scenario().clone()
-    }
-
-    fn control_row(&self, control: &Control, rows: &[SettingRow]) -> Option<ControlRow> {
-        let network = |setting| Setting::Network(SettingScope::All, setting);
-        let (id, setting) = match control.sets {
-            Controlled::Knob(id) => (id, Setting::Knob(id)),
-            Controlled::Loss => ("loss", network(NetworkSetting::Loss)),
-            Controlled::Duplicates => ("duplicates", network(NetworkSetting::Duplicates)),
-            Controlled::Latency => ("latency", network(NetworkSetting::LatencyMax)),
-            Controlled::Load => ("load", Setting::RequestsEvery),
-        };
-        let mut row = self.with_real_value(rows.iter().find(|row| row.setting == setting)?.clone());
-        let play = &self.branch_run().play;
-        let is_inside = id == "latency" && !play.shown_sites().is_empty();
-        row.name =
-            say(play, "control", &Phrase::new(if is_inside { "latency-inside" } else { id }));
-        let in_force = match setting {
-            Setting::Network(scope, setting) if !control.replays => {
-                self.network_in_force().value(scope, setting)
-            }
-            _ => control.value.unwrap_or(row.value),
-        };
-        if let Some(range) = &control.range {
-            row.min = row.min.max(*range.start());
-            row.max = row.max.min(*range.end());
+fn control_row(session: &Session, control: &Control, rows: &[SettingRow]) -> Option<ControlRow> {
+    let network = |setting| Setting::Network(SettingScope::All, setting);
+    let (id, setting) = match control.sets {
+        Controlled::Knob(id) => (id, Setting::Knob(id)),
+        Controlled::Loss => ("loss", network(NetworkSetting::Loss)),
+        Controlled::Duplicates => ("duplicates", network(NetworkSetting::Duplicates)),
+        Controlled::Latency => ("latency", network(NetworkSetting::LatencyMax)),
+        Controlled::Load => ("load", Setting::RequestsEvery),
+    };
+    let mut row =
+        settings::with_real_value(session, rows.iter().find(|row| row.setting == setting)?.clone());
+    let play = &session.branch_run().play;
+    let is_inside = id == "latency" && !play.shown_sites().is_empty();
+    row.name = say(play, "control", &Phrase::new(if is_inside { "latency-inside" } else { id }));
+    let in_force = match setting {
+        Setting::Network(scope, setting) if !control.replays => {
+            settings::network_value(&network_in_force(session), scope, setting)
         }
-        let (choice, control) = (self.setting_choice(setting), control.clone());
-        let mut shown = ControlRow { id, row, choice, steps: Vec::new(), control };
-        shown.show(in_force);
-        Some(shown)
+        _ => control.value.unwrap_or(row.value),
+    };
+    if let Some(range) = &control.range {
+        row.min = row.min.max(*range.start());
+        row.max = row.max.min(*range.end());
     }
+    let (choice, control) = (settings::setting_choice(session, setting), control.clone());
+    let mut shown = ControlRow { id, row, choice, steps: Vec::new(), control };
+    shown.show(in_force);
+    Some(shown)
 }

@@ -2,11 +2,12 @@
 //! have been read, and the picture points at what the subtitle is about.
 
 use super::circumstances::RunAt;
-use super::journal::{Journal, JournalIcon, JournalLine};
-use super::narration::Narration;
+use super::journal::{Journal, JournalIcon, JournalLine, journal_of, run_at_end};
+use super::narration::{Narration, narration_of, run_at};
 use super::reading::{self, Reading};
 use crate::Session;
 use crate::base::scene::Moment;
+use crate::forms::settings;
 use crate::picture::Remark;
 use crate::session::received::is_received;
 use faultline_kernel::illustration::{Bars, Phrase};
@@ -53,7 +54,7 @@ struct Seen {
 }
 
 impl Follower {
-    /// [`Session::narration`], in which a goal that was reached stays so. Call it whenever the
+    /// `narration_of`, in which a goal that was reached stays so. Call it whenever the
     /// revision of the session has changed or [`Self::is_due`], before the picture is drawn. It
     /// changes no revision.
     ///
@@ -63,18 +64,18 @@ impl Follower {
             *self = Self { protocol: session.protocol(), ..Self::default() };
         }
         let is_same_run =
-            self.journal.read(session.run_at_end(), session.readers_events().as_deref());
+            self.journal.read(run_at_end(session), session.readers_events().as_deref());
         if !is_same_run {
             self.searched_until = 0;
         }
-        let Some(mut narration) = session.narration() else {
+        let Some(mut narration) = narration_of(session) else {
             session.set_remark(None);
             return None;
         };
         self.read(session, &mut narration, is_same_run);
-        session.point_at(&narration, self.earlier_chart.clone());
+        point_at(session, &narration, self.earlier_chart.clone());
         if session.selected().is_some() {
-            narration.buttons = session.run_at().buttons(None, &|_| true);
+            narration.buttons = run_at(session).buttons(None, &|_| true);
         }
         super::hints::shorten(session, &mut narration);
         self.was_received |= is_received(session);
@@ -127,12 +128,12 @@ impl Follower {
 
     /// Adds the journal to a narration, and chooses the texts that are shown.
     fn read(&mut self, session: &mut Session, narration: &mut Narration, is_same_run: bool) {
-        let (run, journal) = (session.run_at(), self.journal.lines());
+        let (run, journal) = (run_at(session), self.journal.lines());
         let lines = &journal[..journal.partition_point(|line| line.event < run.moment.events)];
         let now = Seen {
             events: run.moment.events,
             inputs: run.world.inputs_done(),
-            interventions: session.intervention_count(),
+            interventions: settings::intervention_count(session),
             played_seconds: session.played_seconds(),
             line: lines.last().map(|line| line.event),
         };
@@ -200,42 +201,44 @@ fn give_time(session: &mut Session, line: &JournalLine) {
     }
 }
 
-impl Session {
-    /// [`Session::narration`] with its journal, as a reader who pauses here gets it. The picture
-    /// points at its explanation until the next event.
-    pub fn point_at_narration(&mut self) -> Option<Narration> {
-        let Some(mut narration) = self.narration() else {
-            self.set_remark(None);
-            return None;
-        };
-        self.run_at().add_journal(&mut narration, self.journal().into(), self.is_step_by_step());
-        self.point_at(&narration, None);
-        Some(narration)
-    }
+/// `narration_of` with its journal, as a reader who pauses here gets it. The picture
+/// points at its explanation until the next event.
+pub fn point_at_narration(session: &mut Session) -> Option<Narration> {
+    let Some(mut narration) = narration_of(session) else {
+        session.set_remark(None);
+        return None;
+    };
+    run_at(session).add_journal(
+        &mut narration,
+        journal_of(session).into(),
+        session.is_step_by_step(),
+    );
+    point_at(session, &narration, None);
+    Some(narration)
+}
 
-    fn point_at(&mut self, narration: &Narration, earlier_chart: Option<Bars>) {
-        let world = self.run_at().world;
-        // A field that a decision speaks of may have changed again, and is then not highlighted.
-        let still_holds = |claim: &Claim| {
-            let Claim::Field(node, id, value) = *claim else { return true };
-            world.node_view(node).fields.iter().any(|it| (it.id, it.value) == (id, value))
-        };
-        let mut remark = narration.remark_with(&still_holds);
-        let event = remark.explanation.events.first().copied();
-        // While the run plays, a message that has been seen to arrive would seem to be sent again.
-        remark.explanation.is_old_news |=
-            self.playing() || event.is_some_and(|it| self.has_moved_on_from(it));
-        remark.earlier_chart = earlier_chart;
-        self.set_remark(Some(remark));
-    }
+fn point_at(session: &mut Session, narration: &Narration, earlier_chart: Option<Bars>) {
+    let world = run_at(session).world;
+    // A field that a decision speaks of may have changed again, and is then not highlighted.
+    let still_holds = |claim: &Claim| {
+        let Claim::Field(node, id, value) = *claim else { return true };
+        world.node_view(node).fields.iter().any(|it| (it.id, it.value) == (id, value))
+    };
+    let mut remark = narration.remark_with(&still_holds);
+    let event = remark.explanation.events.first().copied();
+    // While the run plays, a message that has been seen to arrive would seem to be sent again.
+    remark.explanation.is_old_news |=
+        session.playing() || event.is_some_and(|it| has_moved_on_from(session, it));
+    remark.earlier_chart = earlier_chart;
+    session.set_remark(Some(remark));
+}
 
-    /// Whether timers have kept the run going since an event. The message that led to that event
-    /// would look stuck among the newer ones.
-    fn has_moved_on_from(&self, event: u32) -> bool {
-        let count = self.moment().events.saturating_sub(event).min(REPLAYED_MAX);
-        let since = self.branch_run().play.run.log().iter_from(event).take(count as usize);
-        since.filter(|record| record.kind() == EventKind::Timer).nth(1).is_some()
-    }
+/// Whether timers have kept the run going since an event. The message that led to that event
+/// would look stuck among the newer ones.
+fn has_moved_on_from(session: &Session, event: u32) -> bool {
+    let count = session.moment().events.saturating_sub(event).min(REPLAYED_MAX);
+    let since = session.branch_run().play.run.log().iter_from(event).take(count as usize);
+    since.filter(|record| record.kind() == EventKind::Timer).nth(1).is_some()
 }
 
 impl Narration {

@@ -1,7 +1,8 @@
 //! Once the reader has begun to follow the hint of a goal, it asks only for the steps that remain.
 
 use super::guidance::{self, Target};
-use super::narration::{ButtonRow, Narration};
+use super::narration::{ButtonRow, Narration, run_at};
+use super::remedies::advice_for;
 use super::wording::{message, say};
 use crate::{Input, NodeId, Party, Session};
 use faultline_kernel::Time;
@@ -21,7 +22,7 @@ const WAIT: &str = "wait";
 
 /// Shortens the hints of the goals that are still open.
 pub(super) fn shorten(session: &Session, narration: &mut Narration) {
-    let run = session.run_at();
+    let run = run_at(session);
     let done = &run.play.run.inputs()[..run.world.inputs_done()];
     let latest = done[done.len().saturating_sub(ACTIONS_MAX)..].iter();
     let own = latest.filter(|it| it.after.is_some() || it.at > START_END);
@@ -93,7 +94,7 @@ impl Progress<'_> {
     fn phrase(&self, step: &'static str) -> Option<Phrase> {
         if let Some(target) = Target::parse(step) {
             let control = self.narration.controls.iter().find(|it| it.id == target.id)?;
-            let change = Phrase::text(self.session.advice(&control.row, target.value));
+            let change = Phrase::text(advice_for(self.session, &control.row, target.value));
             return Some(Phrase::new("set").with_phrase("change", change));
         }
         let (verb, object) = step.split_once(' ').unwrap_or((step, ""));
@@ -126,7 +127,7 @@ impl Progress<'_> {
 
     /// Whether a partition leaves a node with at most half of the nodes.
     fn is_cut_off(&self, node: NodeId, groups: &[Vec<Party>]) -> bool {
-        let run = self.session.run_at();
+        let run = run_at(self.session);
         let side = |node| groups.iter().position(|group| group.contains(&Party::Node(node)));
         let absent = run.play.absent_nodes();
         let present = run.world.members().iter().filter(|it| !absent.contains(&it.id));

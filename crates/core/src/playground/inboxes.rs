@@ -40,26 +40,24 @@ pub struct WaitingTimer {
     pub fire: Input,
 }
 
-impl Session {
-    /// An inbox for each node that is present, in their order. There are none unless messages are
-    /// held.
-    #[must_use]
-    pub fn inboxes(&self) -> Vec<Inbox> {
-        let play = &self.branch_run().play;
-        if !play.network().holding() {
-            return Vec::new();
-        }
-        let inbox = |node| Inbox { node, messages: Vec::new(), timers: timers(play, node) };
-        let mut inboxes: Vec<Inbox> = (0..).map(NodeId).take(self.nodes()).map(inbox).collect();
-        let mut flights = play.messages();
-        flights.sort_by_key(|flight| flight.sent_by);
-        for flight in &flights {
-            inboxes[flight.name.to.index()].messages.push(waiting_message(play, flight));
-        }
-        let absent = self.absent_nodes();
-        inboxes.retain(|inbox| !absent.contains(&inbox.node));
-        inboxes
+/// An inbox for each node that is present, in their order. There are none unless messages are
+/// held.
+#[must_use]
+pub fn inboxes_of(session: &Session) -> Vec<Inbox> {
+    let play = &session.branch_run().play;
+    if !play.network().holding() {
+        return Vec::new();
     }
+    let inbox = |node| Inbox { node, messages: Vec::new(), timers: timers(play, node) };
+    let mut inboxes: Vec<Inbox> = (0..).map(NodeId).take(session.nodes()).map(inbox).collect();
+    let mut flights = play.messages();
+    flights.sort_by_key(|flight| flight.sent_by);
+    for flight in &flights {
+        inboxes[flight.name.to.index()].messages.push(waiting_message(play, flight));
+    }
+    let absent = session.absent_nodes();
+    inboxes.retain(|inbox| !absent.contains(&inbox.node));
+    inboxes
 }
 
 fn waiting_message(play: &ScenarioRun, flight: &FlightView) -> WaitingMessage {

@@ -3,6 +3,7 @@
 use super::actions::Action;
 use super::circumstances::{INPUTS_READ_MAX, RunAt};
 use super::decisions::{Decision, Subject};
+use super::narration::headless_run_at;
 use super::sentence_row::SentenceRow;
 use super::wording::{impersonal, message, say, split_first_sentence};
 use crate::base::scene::Moment;
@@ -91,26 +92,24 @@ pub struct Journal {
     awaits_message: bool,
 }
 
-impl Session {
-    /// The latest actions and outcomes of all that was played of this branch, the oldest first.
-    /// Going back to an earlier moment does not change it.
-    #[must_use]
-    pub fn journal(&self) -> Vec<JournalLine> {
-        let mut journal = Journal::default();
-        journal.read(self.run_at_end(), self.readers_events().as_deref());
-        journal.lines.to_vec()
-    }
+/// The latest actions and outcomes of all that was played of this branch, the oldest first.
+/// Going back to an earlier moment does not change it.
+#[must_use]
+pub fn journal_of(session: &Session) -> Vec<JournalLine> {
+    let mut journal = Journal::default();
+    journal.read(run_at_end(session), session.readers_events().as_deref());
+    journal.lines.to_vec()
+}
 
-    pub(super) fn run_at_end(&self) -> RunAt<'_> {
-        let play = &self.branch_run().play;
-        RunAt { play, world: play.run.head(), moment: self.end(), selected: None }
-    }
+pub(super) fn run_at_end(session: &Session) -> RunAt<'_> {
+    let play = &session.branch_run().play;
+    RunAt { play, world: play.run.head(), moment: session.end(), selected: None }
 }
 
 impl Journal {
     /// The lines for all that was played of a run.
     pub fn of_run(&mut self, run: &HeadlessRun) -> Arc<[JournalLine]> {
-        self.read(run.run_at(), None);
+        self.read(headless_run_at(run), None);
         self.lines()
     }
 
@@ -180,7 +179,7 @@ impl Journal {
 
 /// The headline of the note in an event.
 pub(crate) fn headline(run: &HeadlessRun, event: u32) -> Option<String> {
-    let sentence = run.run_at().note_sentence(event, JournalIcon::Step)?;
+    let sentence = headless_run_at(run).note_sentence(event, JournalIcon::Step)?;
     Some(sentence.headline_and_reason().0.to_owned())
 }
 

@@ -41,21 +41,27 @@ pub use crate::catalogue::protocol_catalogue::{PLAYGROUND as SCENE, SANDBOX, STA
 pub use carrying::{began_in_playground, carried};
 pub use change_sentence::{change_arguments, explain_change, explain_swarm_change, without_advice};
 pub use control_changes::{
-    ControlChange, keeping_settings, knob_controls, open_at_last_action, size_control, with_size,
+    ControlChange, control_change, keeping_settings, knob_controls, open_at_last_action,
+    size_control, with_size,
 };
-pub use controls::{ControlEffect, ControlRow};
+pub use controls::{ControlEffect, ControlRow, caution_of, controls_of};
 pub use faultline_kernel::playground::{Claim, Tone};
-pub use following::Follower;
+pub use following::{Follower, point_at_narration};
 pub use goals::{GoalRow, goals_of};
-pub use inboxes::{Inbox, WaitingMessage, WaitingTimer};
+pub use inboxes::{Inbox, WaitingMessage, WaitingTimer, inboxes_of};
 pub use journal::Journal;
-pub use journal::{JournalIcon, JournalLine};
+pub use journal::{JournalIcon, JournalLine, journal_of};
 pub(crate) use journal::{headline, outcomes_only_in};
-pub use narration::{ButtonRow, Narration, buttons_at};
+pub(crate) use narration::narration_at_rest;
+pub use narration::{
+    ButtonRow, Narration, buttons_at, narration_at_end, narration_of, outcomes_of,
+    playground_at_end,
+};
 pub use node_knobs::{KnobOffer, knobs_at, replayed_at_node};
 pub use presses::{change_to_undo, fresh_start};
-pub use remedies::Remedy;
+pub use remedies::{Remedy, remedy_for};
 pub use sentence_row::SentenceRow;
+pub use setting_titles::setting_title;
 pub(crate) use wording::split_first_sentence;
 
 /// Why a user's program or a recording is not explained.

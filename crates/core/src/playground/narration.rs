@@ -2,7 +2,7 @@
 
 use super::circumstances::RunAt;
 use super::common_sentences;
-use super::controls::ControlRow;
+use super::controls::{ControlRow, control_rows};
 use super::goals::{GoalRow, goals_of};
 use super::journal::{Journal, JournalLine};
 use super::reading;
@@ -35,8 +35,8 @@ pub struct Narration {
     pub needs_request: bool,
     /// One to three sentences about the situation and its reason, the most important first.
     pub sentences: Vec<SentenceRow>,
-    /// The subtitle, at which the picture points. [`Session::narration`] gives the first sentence.
-    /// [`Session::point_at_narration`] and a follower choose between that and a line of the
+    /// The subtitle, at which the picture points. [`narration_of`] gives the first sentence.
+    /// `point_at_narration` and a follower choose between that and a line of the
     /// journal.
     pub explanation: Option<SentenceRow>,
     /// The sentence that says why nothing is happening or why trouble repeats. It is filled in with
@@ -44,11 +44,11 @@ pub struct Narration {
     pub situation: Option<SentenceRow>,
     /// The event of the line of the journal whose reason is shown.
     pub line_with_reason: Option<u32>,
-    /// [`Session::journal`]. Only [`Session::point_at_narration`] and a follower fill it in.
+    /// `journal_of`. Only `point_at_narration` and a follower fill it in.
     pub journal: Arc<[JournalLine]>,
     /// What the reader can do with one click.
     pub buttons: Vec<ButtonRow>,
-    /// [`Session::controls`], with the values of this moment. A run without a session has none.
+    /// `controls_of`, with the values of this moment. A run without a session has none.
     pub controls: Vec<ControlRow>,
     /// The things to try.
     pub goals: Vec<GoalRow>,
@@ -81,21 +81,19 @@ impl Narration {
     }
 }
 
-impl Session {
-    /// What is going on at this moment. It is `None` while the session is on its way to another
-    /// moment, and if the protocol has no playground. In the page, [`crate::load_protocol`] must
-    /// have loaded even the first protocol.
-    #[must_use]
-    pub fn narration(&self) -> Option<Narration> {
-        let rows = |controls: &[Control]| self.control_rows(controls);
-        let narration = || self.run_at().narration(&rows, what_if_start(self));
-        self.branch_run().play.run.is_seek_done().then(narration)?
-    }
+/// What is going on at this moment. It is `None` while the session is on its way to another
+/// moment, and if the protocol has no playground. In the page, [`crate::load_protocol`] must
+/// have loaded even the first protocol.
+#[must_use]
+pub fn narration_of(session: &Session) -> Option<Narration> {
+    let rows = |controls: &[Control]| control_rows(session, controls);
+    let narration = || run_at(session).narration(&rows, what_if_start(session));
+    session.branch_run().play.run.is_seek_done().then(narration)?
+}
 
-    pub(super) fn run_at(&self) -> RunAt<'_> {
-        let play = &self.branch_run().play;
-        RunAt { play, world: play.run.view(), moment: self.moment(), selected: self.selected() }
-    }
+pub(super) fn run_at(session: &Session) -> RunAt<'_> {
+    let play = &session.branch_run().play;
+    RunAt { play, world: play.run.view(), moment: session.moment(), selected: session.selected() }
 }
 
 /// The protocol's requests and timeouts that can be aimed at this node or name it, for its menu.
@@ -109,47 +107,39 @@ pub fn buttons_at(session: &Session, node: NodeId) -> Vec<ButtonRow> {
         (button.node == node || button.label.args.iter().any(|(_, it)| *it == named))
             && matches!(button.action, Action::Request(_) | Action::Fire(_))
     };
-    session.run_at().buttons(Some(node), &is_aimed)
+    run_at(session).buttons(Some(node), &is_aimed)
 }
 
-impl HeadlessRun {
-    /// What is going on at the end of what was played; `None` if the protocol has no playground.
-    #[must_use]
-    pub fn narration(&self) -> Option<Narration> {
-        self.run_at().narration(&|_| Vec::new(), None)
-    }
+/// What is going on at the end of what was played; `None` if the protocol has no playground.
+#[must_use]
+pub fn narration_at_end(run: &HeadlessRun) -> Option<Narration> {
+    headless_run_at(run).narration(&|_| Vec::new(), None)
+}
 
-    /// The same with its journal, as a reader who pauses there gets it.
-    pub(crate) fn narration_at_rest(&self) -> Option<Narration> {
-        let (mut narration, run) = (self.narration()?, self.run_at());
-        run.add_journal(&mut narration, Journal::default().of_run(self), false);
-        Some(narration)
-    }
+/// The same with its journal, as a reader who pauses there gets it.
+pub(crate) fn narration_at_rest(run: &HeadlessRun) -> Option<Narration> {
+    let (mut narration, at_end) = (narration_at_end(run)?, headless_run_at(run));
+    at_end.add_journal(&mut narration, Journal::default().of_run(run), false);
+    Some(narration)
+}
 
-    /// The same as the protocol gives it, with all sentences and their arguments, for tests.
-    #[must_use]
-    pub fn playground(&self) -> Option<Playground> {
-        self.run_at().with_common_sentences()
-    }
+/// The same as the protocol gives it, with all sentences and their arguments, for tests.
+#[must_use]
+pub fn playground_at_end(run: &HeadlessRun) -> Option<Playground> {
+    headless_run_at(run).with_common_sentences()
+}
 
-    /// The protocol's own lines for the journal, each with the event from which it counts.
-    #[must_use]
-    pub fn outcomes(&self) -> Vec<(u32, Sentence)> {
-        let run = self.run_at();
-        let placed = |outcome| Some((run.event_of_outcome(&outcome)?, outcome));
-        run.outcomes().into_iter().flatten().filter_map(placed).collect()
-    }
+/// The protocol's own lines for the journal, each with the event from which it counts.
+#[must_use]
+pub fn outcomes_of(run: &HeadlessRun) -> Vec<(u32, Sentence)> {
+    let run = headless_run_at(run);
+    let placed = |outcome| Some((run.event_of_outcome(&outcome)?, outcome));
+    run.outcomes().into_iter().flatten().filter_map(placed).collect()
+}
 
-    /// The simulator's own state, for tests.
-    #[must_use]
-    pub fn run(&self) -> &faultline_sim::Run {
-        &self.play.run
-    }
-
-    pub(super) fn run_at(&self) -> RunAt<'_> {
-        let moment = Moment { events: self.play.head_events(), time: self.play.head_time() };
-        RunAt { play: &self.play, world: self.play.run.view(), moment, selected: None }
-    }
+pub(super) fn headless_run_at(run: &HeadlessRun) -> RunAt<'_> {
+    let moment = Moment { events: run.play.head_events(), time: run.play.head_time() };
+    RunAt { play: &run.play, world: run.play.run.view(), moment, selected: None }
 }
 
 impl RunAt<'_> {

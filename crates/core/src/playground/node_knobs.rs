@@ -2,6 +2,7 @@
 
 use super::wording::{message, say};
 use crate::catalogue::node_knobs::{self, Last, NODE_KNOBS, NodeKnob};
+use crate::forms::settings;
 use crate::settings::{Setting, SettingRow};
 use crate::{NodeId, Session};
 use faultline_kernel::illustration::Phrase;
@@ -21,10 +22,10 @@ pub struct KnobOffer {
 #[must_use]
 pub fn knobs_at(session: &Session, node: NodeId) -> Vec<KnobOffer> {
     let offer = |knob: &NodeKnob| {
-        let rows = session.knob_settings().concat();
+        let rows = settings::knob_settings(session).concat();
         match &knob.last {
-            Some(last) => knob.in_group(session, &rows, last, node),
-            None => knob.naming(session, &rows, node),
+            Some(last) => offer_in_group(knob, session, &rows, last, node),
+            None => offer_naming(knob, session, &rows, node),
         }
     };
     NODE_KNOBS.iter().filter(|knob| knob.protocol == session.protocol()).filter_map(offer).collect()
@@ -37,53 +38,56 @@ pub fn replayed_at_node(session: &Session, row: &SettingRow, value: u64) -> Opti
     let knob = node_knobs::holding_node(session.protocol(), id)?;
     let (attribute, number) = if value > 0 { ("-with", value) } else { ("-without", row.value) };
     let node = numbered(number).filter(|node| node.index() < session.nodes())?;
-    knob.label(session, attribute, node)
+    label_of(&knob, session, attribute, node)
 }
 
-impl NodeKnob {
-    /// Takes the node out of its knob, or puts it into a free one, or else into the last one.
-    fn naming(&self, session: &Session, rows: &[SettingRow], node: NodeId) -> Option<KnobOffer> {
-        let (play, number) = (&session.branch_run().play, u64::from(node.0) + 1);
-        let own = || self.knobs.iter().filter_map(|id| row_of(rows, id));
-        if let Some(row) = own().find(|row| row.value == number) {
-            let label = self.label(session, "-back", node)?;
-            return Some(KnobOffer { label, setting: row.setting, value: 0 });
-        }
-        let row = own().find(|row| row.value == 0).or_else(|| own().next_back())?;
-        let mut label = self.label(session, "", node)?;
-        if let Some(other) = numbered(row.value) {
-            let phrase = Phrase::new("instead").with("node", other);
-            label = say(play, "at-node", &phrase.with_phrase("action", Phrase::text(label)));
-        }
-        let offer = KnobOffer { label, setting: row.setting, value: number };
-        is_possible(session, &offer).then_some(offer)
+/// Takes the node out of its knob, or puts it into a free one, or else into the last one.
+fn offer_naming(
+    knob: &NodeKnob,
+    session: &Session,
+    rows: &[SettingRow],
+    node: NodeId,
+) -> Option<KnobOffer> {
+    let (play, number) = (&session.branch_run().play, u64::from(node.0) + 1);
+    let own = || knob.knobs.iter().filter_map(|id| row_of(rows, id));
+    if let Some(row) = own().find(|row| row.value == number) {
+        let label = label_of(knob, session, "-back", node)?;
+        return Some(KnobOffer { label, setting: row.setting, value: 0 });
     }
+    let row = own().find(|row| row.value == 0).or_else(|| own().next_back())?;
+    let mut label = label_of(knob, session, "", node)?;
+    if let Some(other) = numbered(row.value) {
+        let phrase = Phrase::new("instead").with("node", other);
+        label = say(play, "at-node", &phrase.with_phrase("action", Phrase::text(label)));
+    }
+    let offer = KnobOffer { label, setting: row.setting, value: number };
+    is_possible(session, &offer).then_some(offer)
+}
 
-    /// The other nodes of the group offer the change for the last one, if it has a label for that.
-    fn in_group(
-        &self,
-        session: &Session,
-        rows: &[SettingRow],
-        last: &Last,
-        node: NodeId,
-    ) -> Option<KnobOffer> {
-        let row = row_of(rows, self.knobs.first()?)?;
-        let group = last.after..last.after + row_of(rows, last.count)?.value;
-        let target = numbered(group.end)?;
-        let (attribute, value) = match (node == target, row.value > row.min) {
-            (true, true) => ("-back", row.min),
-            (true, false) => ("", last.value),
-            (false, false) if group.contains(&node.0.into()) => ("-other", last.value),
-            (false, _) => return None,
-        };
-        let label = self.label(session, attribute, target)?;
-        Some(KnobOffer { label, setting: row.setting, value })
-    }
+/// The other nodes of the group offer the change for the last one, if it has a label for that.
+fn offer_in_group(
+    knob: &NodeKnob,
+    session: &Session,
+    rows: &[SettingRow],
+    last: &Last,
+    node: NodeId,
+) -> Option<KnobOffer> {
+    let row = row_of(rows, knob.knobs.first()?)?;
+    let group = last.after..last.after + row_of(rows, last.count)?.value;
+    let target = numbered(group.end)?;
+    let (attribute, value) = match (node == target, row.value > row.min) {
+        (true, true) => ("-back", row.min),
+        (true, false) => ("", last.value),
+        (false, false) if group.contains(&node.0.into()) => ("-other", last.value),
+        (false, _) => return None,
+    };
+    let label = label_of(knob, session, attribute, target)?;
+    Some(KnobOffer { label, setting: row.setting, value })
+}
 
-    fn label(&self, session: &Session, attribute: &str, node: NodeId) -> Option<String> {
-        let id = ["at-node-", self.id, attribute].concat();
-        message(&session.branch_run().play, &id, &Phrase::default().with("node", node))
-    }
+fn label_of(knob: &NodeKnob, session: &Session, attribute: &str, node: NodeId) -> Option<String> {
+    let id = ["at-node-", knob.id, attribute].concat();
+    message(&session.branch_run().play, &id, &Phrase::default().with("node", node))
 }
 
 fn row_of<'a>(rows: &'a [SettingRow], id: &'static str) -> Option<&'a SettingRow> {

@@ -4,9 +4,10 @@ use super::actions::Action;
 use super::carrying::without_story;
 use super::centre_actions;
 use super::circumstances::{INPUTS_READ_MAX, RunAt};
-use super::journal::Journal;
+use super::journal::{Journal, run_at_end};
 use super::wording::message;
 use crate::base::sort::sort_by_rank;
+use crate::forms::settings;
 use crate::scenario::planning::as_planned;
 use crate::session::network_gestures::kept_cuts;
 use crate::{Error, Scenario, ScheduledInput, Session};
@@ -24,7 +25,7 @@ type Inputs = Vec<ScheduledInput<Value>>;
 /// # Errors
 /// That the line is about no action, or why the run is impossible without it.
 pub fn without_action(session: &Session, event: u32) -> Result<Scenario, Error> {
-    let run = session.run_at_end();
+    let run = run_at_end(session);
     let removed = run.inputs_of_line(event).ok_or_else(|| {
         Error::new(message(run.play, "told-no-action", &Phrase::default()).unwrap_or_default())
     })?;
@@ -79,7 +80,7 @@ pub fn with_dropped_actions(session: &Session) -> Result<Scenario, Error> {
 }
 
 fn replay(session: &Session, inputs: Inputs, end: Time) -> Result<Scenario, Error> {
-    let mut run = Scenario { inputs, ..session.branch_as_scenario() };
+    let mut run = Scenario { inputs, ..settings::branch_as_scenario(session) };
     if !run.steps.is_empty() || run.script().is_some() {
         run = without_story(session, run);
     }

@@ -2,8 +2,9 @@
 //! words if nothing else shows its effect.
 
 use super::circumstances::RunAt;
-use super::control_changes::keeping_settings;
+use super::control_changes::{keeping_settings, sides_as_cut};
 use super::wording::say;
+use crate::forms::settings;
 use crate::run::event_text::EventFormatter;
 use crate::{Input, NodeId, Scenario, Session};
 use faultline_kernel::illustration::Phrase;
@@ -14,12 +15,12 @@ use faultline_sim::{Condition, EventKind, Record};
 /// it the faults of this moment. A reader may have prepared those for the next attempt.
 #[must_use]
 pub fn fresh_start(session: &Session) -> (Scenario, Vec<Input>) {
-    let mut empty = Scenario { open_us: None, ..session.branch_as_scenario() };
+    let mut empty = Scenario { open_us: None, ..settings::branch_as_scenario(session) };
     empty.inputs.clear();
     empty.disks.clear();
     let (network, absent) = (session.branch_run().play.network(), session.absent_nodes());
     let is_present = |node: &NodeId| !absent.contains(node);
-    let mut sides = session.sides_as_cut();
+    let mut sides = sides_as_cut(session);
     sides.iter_mut().for_each(|side| side.retain(is_present));
     sides.retain(|side| !side.is_empty());
     let mut faults = Vec::from_iter((sides.len() > 1).then(|| Input::cut(&sides)));

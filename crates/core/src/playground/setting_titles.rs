@@ -5,23 +5,21 @@ use crate::Session;
 use crate::settings::{NetworkSetting, Setting, SettingRow};
 use faultline_kernel::illustration::Phrase;
 
-impl Session {
-    /// The short name of a setting, which a playground's control has too. Without such a text, it
-    /// is the long name without its final parenthesis.
-    #[must_use]
-    pub fn setting_title(&self, row: &SettingRow) -> String {
-        let id = match row.setting {
-            Setting::Knob(id) => id,
-            Setting::Network(_, NetworkSetting::LatencyMin) => "latency-min",
-            Setting::Network(_, NetworkSetting::LatencyMax) => "latency-max",
-            Setting::Network(_, NetworkSetting::Loss) => "loss",
-            Setting::RequestsEvery => "load",
-            Setting::InterventionTime(_) => return row.name.clone(),
-            _ => "",
-        };
-        message(&self.branch_run().play, &["control-", id].concat(), &Phrase::default())
-            .unwrap_or_else(|| shortened(&row.name))
-    }
+/// The short name of a setting, which a playground's control has too. Without such a text, it
+/// is the long name without its final parenthesis.
+#[must_use]
+pub fn setting_title(session: &Session, row: &SettingRow) -> String {
+    let id = match row.setting {
+        Setting::Knob(id) => id,
+        Setting::Network(_, NetworkSetting::LatencyMin) => "latency-min",
+        Setting::Network(_, NetworkSetting::LatencyMax) => "latency-max",
+        Setting::Network(_, NetworkSetting::Loss) => "loss",
+        Setting::RequestsEvery => "load",
+        Setting::InterventionTime(_) => return row.name.clone(),
+        _ => "",
+    };
+    message(&session.branch_run().play, &["control-", id].concat(), &Phrase::default())
+        .unwrap_or_else(|| shortened(&row.name))
 }
 
 fn shortened(name: &str) -> String {

@@ -93,7 +93,7 @@ pub fn summary(session: &Session) -> Option<Summary> {
     })
 }
 
-/// As [`Session::client_operations`], if the session plays a recording. The verdict is the
+/// As `client_operations::latest`, if the session plays a recording. The verdict is the
 /// recording's own, and the `event` of an operation only tells it from the others.
 #[must_use]
 pub fn client_operations(

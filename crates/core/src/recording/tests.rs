@@ -1,6 +1,6 @@
 use super::*;
 use crate::picture::{Point, Shape, Subject};
-use crate::{Command, Input, NodeId, OperationResult};
+use crate::{Command, Input, NodeId, OperationResult, why};
 use faultline_foreign::recording::TIME_US_MAX;
 use faultline_kernel::{KeyedRng, RngPurpose};
 use serde_json::{Value, json};
@@ -104,8 +104,8 @@ fn a_name_that_is_too_long_is_shortened_in_a_box_and_in_a_disc() {
 #[test]
 fn a_line_of_a_log_has_a_sequence_diagram_of_its_causes() {
     let session = partitioned();
-    let explanation = session.explanation_of(Some(session.event_count() - 2));
-    let diagram = session.sequence_diagram(&explanation, Point::new(700.0, 300.0));
+    let explanation = why::explanation_of(&session, Some(session.event_count() - 2));
+    let diagram = why::sequence_diagram(&session, &explanation, Point::new(700.0, 300.0));
     let name = |node: &NodeId| session.node_names()[node.index()].clone();
     let arrows = diagram.messages.iter().map(|(from, to, _)| [from, to].map(name).join(">"));
     assert_eq!(arrows.collect::<Vec<_>>(), ["c1>a", "a>b", "a>c"]);

@@ -6,7 +6,7 @@
 use super::outline::{self, Outline, list, of_all, of_keys, of_run, of_text, of_value};
 use crate::base::read_json::parse;
 use crate::catalogue::protocol_catalogue;
-use crate::sources::script::stored;
+use crate::sources::script::{self, stored};
 use crate::sources::{library, link};
 use crate::{Counting, Scenario};
 use serde_json::Value;
@@ -80,7 +80,7 @@ impl StoryIdentity {
         let title = known_title(scenario).to_owned();
         let mut story = Scenario { title, ..scenario.clone() };
         for (index, step) in story.steps.iter_mut().enumerate() {
-            step.exercise.take_if(|_| !scenario.has_graded_task(index));
+            step.exercise.take_if(|_| !script::has_graded_task(scenario, index));
         }
         let value = written(&unread(story));
         let steps = list(&value, "steps");

@@ -3,6 +3,7 @@
 use super::achievements::{Achievements, AtStep};
 use super::identity::StoryIdentity;
 use super::{Solution, recognition};
+use crate::sources::script;
 use crate::swarm::SwarmSession;
 use crate::{Scenario, Session};
 use std::ops::Deref;
@@ -110,7 +111,7 @@ impl Achievements {
                 questions.push(QuestionResult { step, text: question.text.clone(), chosen, right });
             }
             if let Some(exercise) = &written.exercise
-                && scenario.has_graded_task(step)
+                && script::has_graded_task(scenario, step)
             {
                 tasks.push(TaskResult { step, text: exercise.text.clone(), solution });
             }
@@ -123,20 +124,16 @@ impl Achievements {
     }
 }
 
-impl Session {
-    /// What the reader has done in the story; `None` if the scenario has none. Call it when
-    /// [`Session::results_revision`] has changed.
-    #[must_use]
-    pub fn story_result(&self) -> Option<StoryResult> {
-        Achievements::of(self).result(self.opened_scenario())
-    }
+/// What the reader has done in the story; `None` if the scenario has none. Call it when
+/// [`Session::results_revision`] has changed.
+#[must_use]
+pub fn of_session(session: &Session) -> Option<StoryResult> {
+    Achievements::of(session).result(session.opened_scenario())
 }
 
-impl SwarmSession {
-    /// As [`Session::story_result`].
-    #[must_use]
-    pub fn story_result(&self) -> Option<StoryResult> {
-        let story = self.opened_scenario();
-        Achievements::new(&story, self.reading(), &|it| self.right_answer(it)).result(&story)
-    }
+/// As [`of_session`].
+#[must_use]
+pub fn of_swarm(swarm: &SwarmSession) -> Option<StoryResult> {
+    let story = swarm.opened_scenario();
+    Achievements::new(&story, swarm.reading(), &|it| swarm.right_answer(it)).result(&story)
 }

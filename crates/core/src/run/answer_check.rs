@@ -3,7 +3,7 @@
 
 use crate::base::unknown_names::distance;
 use crate::catalogue::words;
-use crate::run::{event_text, stored_values};
+use crate::run::{event_text, expectation_check, stored_values};
 use crate::scenario::expectation::{Expectation, Kind, ROLE};
 use crate::{HeadlessRun, Question};
 use faultline_kernel::{ProtocolInfo, Value};
@@ -19,7 +19,7 @@ impl HeadlessRun {
         let conditions = question.answers.iter().filter_map(|answer| answer.condition.as_ref());
         let (text, mut reasons) = (&question.text, Vec::new());
         for condition in conditions {
-            let reason = condition.why_unmet(self.about, &self.play)?;
+            let reason = expectation_check::why_unmet(&condition, self.about, &self.play)?;
             if self.is_misspelt(condition) {
                 return Some(format!("an answer to “{text}” has a misspelt value: {reason}"));
             }

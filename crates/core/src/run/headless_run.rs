@@ -2,6 +2,7 @@
 
 use crate::catalogue::protocol_catalogue;
 use crate::run::event_text::EventFormatter;
+use crate::run::expectation_check;
 use crate::run::input_sentences::input_text;
 use crate::run::scenario_run::ScenarioRun;
 use crate::{Error, Question, Scenario};
@@ -130,7 +131,9 @@ impl HeadlessRun {
     /// Which answer to a question of the story is right in this run.
     #[must_use]
     pub fn right_answer(&self, question: &Question) -> usize {
-        question.right_answer(|expected| expected.why_unmet(self.about, &self.play).is_none())
+        question.right_answer(|expected| {
+            expectation_check::why_unmet(expected, self.about, &self.play).is_none()
+        })
     }
 
     /// The expectations that did not come true, each as a sentence.
@@ -139,7 +142,18 @@ impl HeadlessRun {
         scenario
             .expect
             .iter()
-            .filter_map(|expected| expected.why_unmet(self.about, &self.play))
+            .filter_map(|expected| expectation_check::why_unmet(expected, self.about, &self.play))
             .collect()
+    }
+
+    /// From now on what clients ask and are told is kept.
+    pub fn record_clients(&mut self) {
+        self.play.run.record_clients();
+    }
+
+    /// The simulator's own state, for tests.
+    #[must_use]
+    pub fn run(&self) -> &faultline_sim::Run {
+        &self.play.run
     }
 }

@@ -18,7 +18,7 @@ pub(crate) mod past_of_run;
 pub(crate) mod news;
 pub(crate) mod node_table;
 pub(crate) mod timeouts;
-mod positions;
+pub(crate) mod positions;
 mod recorded_lines;
 pub(crate) mod scenario_run;
 mod sendings;

@@ -44,16 +44,15 @@ impl ScenarioRun {
     }
 }
 
-impl Scenario {
-    /// What the user has to know if this may not be the run that was saved: that the protocol has
-    /// another version, that `check` differs, or both. It plays the trunk up to its moment.
-    ///
-    /// # Errors
-    /// What is wrong with the scenario.
-    pub fn difference_to_saved_run(&self) -> Result<Option<String>, Error> {
-        let Some(expected) = &self.check else { return Ok(self.difference(None)) };
-        let mut play = HeadlessRun::begin(self, true)?.play;
-        play.play_to(self.opening_moment());
-        Ok(self.difference(Some(play.check_text(self.counting, play.head_events()) != *expected)))
-    }
+/// What the user has to know if this may not be the run that was saved: that the protocol has
+/// another version, that `check` differs, or both. It plays the trunk up to its moment.
+///
+/// # Errors
+/// What is wrong with the scenario.
+pub fn difference_to_saved_run(scenario: &Scenario) -> Result<Option<String>, Error> {
+    let Some(expected) = &scenario.check else { return Ok(scenario.difference(None)) };
+    let mut play = HeadlessRun::begin(scenario, true)?.play;
+    play.play_to(scenario.opening_moment());
+    Ok(scenario
+        .difference(Some(play.check_text(scenario.counting, play.head_events()) != *expected)))
 }

@@ -160,6 +160,7 @@ impl Past for NoPast {
 
 #[cfg(test)]
 mod tests {
+    use crate::export::log_export;
     use crate::{Command, HeadlessRun, NodeId, Scenario, Session, Time};
     use serde_json::json;
 
@@ -194,6 +195,10 @@ mod tests {
         session.apply(Command::RunTo(Time(100_000))).expect("it can be played");
         assert_eq!(session.node_names()[1..4], ["Proposer B", "Oslo", "Acceptor 2"]);
         assert!(session.node_panel(NodeId(2)).expect("it is there").title.starts_with("Oslo"));
-        assert!(session.csv().contains(",95000,n3,,\"Oslo crashes"), "{}", session.csv());
+        assert!(
+            log_export::csv(&session).contains(",95000,n3,,\"Oslo crashes"),
+            "{}",
+            log_export::csv(&session)
+        );
     }
 }

@@ -36,7 +36,7 @@ pub(crate) fn check_text(digest: u64) -> String {
 }
 
 impl Scenario {
-    /// What [`Self::difference_to_saved_run`] says. `check_differs` is `None` as long as the run
+    /// What `difference_to_saved_run` says. `check_differs` is `None` as long as the run
     /// has not been compared with the saved one.
     pub(crate) fn difference(&self, check_differs: Option<bool>) -> Option<String> {
         let Some(newer) = self.runs_by() else {
@@ -57,6 +57,20 @@ impl Scenario {
     pub(crate) fn opening_moment(&self) -> Moment {
         let time = self.open_us.unwrap_or_default();
         self.moment.unwrap_or(Moment { events: u32::MAX, time })
+    }
+
+    /// The same without its branches and its positions among the events, which mean nothing under
+    /// other settings.
+    pub(crate) fn without_positions(self) -> Self {
+        Self {
+            counting: faultline_sim::Counting::Events,
+            end: None,
+            branches: Vec::new(),
+            branch: 0,
+            moment: None,
+            check: None,
+            ..self
+        }
     }
 }
 

@@ -5,6 +5,7 @@ pub(crate) mod exercise;
 pub(crate) mod pointer;
 pub(crate) mod task_rules;
 
+use crate::catalogue::words::translated;
 use crate::scenario::expectation::Expectation;
 use crate::scenario::input_validation::check_time;
 use crate::scenario::staging::{HIDDEN_PARTS, NAME_CHARS_MAX, check_line};
@@ -107,6 +108,11 @@ impl Question {
             return Err(Error::new(message).within("answers"));
         }
         Ok(())
+    }
+
+    /// An answer in the language of its question. Another story may have the same short answer.
+    pub(crate) fn shown<'a>(&self, answer: &'a PossibleOutcome) -> &'a str {
+        if translated(&self.text) == self.text { &answer.text } else { translated(&answer.text) }
     }
 }
 

@@ -3,6 +3,7 @@
 use super::violation_search::ViolationSearch;
 use crate::catalogue::protocol_catalogue;
 use crate::catalogue::words::word;
+use crate::forms::settings;
 use crate::run::event_text::EventFormatter;
 use crate::settings::SettingRow;
 use crate::{Error, HeadlessRun, Scenario, Session};
@@ -32,8 +33,8 @@ impl RandomQuestion {
     /// The question about the run of a session, with the rules as they are there.
     #[must_use]
     pub fn about(session: &Session) -> Self {
-        let [_, rules] = session.knob_settings();
-        Self { settings: session.scenario_of_branch(), rules }
+        let [_, rules] = settings::knob_settings(session);
+        Self { settings: settings::scenario_of_branch(session), rules }
     }
 
     /// Whether the session has the settings that the question was asked about.
@@ -56,9 +57,9 @@ impl RandomQuestion {
     fn with_rules(&self) -> Result<Scenario, Error> {
         let protocol = protocol_catalogue::protocol(&self.settings.protocol)?;
         let mut settings = self.settings.clone();
-        let [_, before] = settings.knob_rows(protocol);
+        let [_, before] = settings::knob_rows(&settings, protocol);
         for rule in self.rules.iter().filter(|rule| !before.contains(rule)) {
-            settings.set(protocol, rule, rule.value)?;
+            settings::set(&mut settings, protocol, rule, rule.value)?;
         }
         Ok(settings)
     }
@@ -69,8 +70,8 @@ impl RandomQuestion {
         let searched = found.map_or_else(|| self.with_rules(), |found| Ok(found.scenario.clone()));
         let protocol = protocol_catalogue::protocol(&self.settings.protocol);
         let (Ok(searched), Ok(protocol)) = (searched, protocol) else { return Vec::new() };
-        let [asked, _] = self.settings.knob_rows(protocol);
-        let rows = searched.knob_rows(protocol).into_iter().flatten();
+        let [asked, _] = settings::knob_rows(&self.settings, protocol);
+        let rows = settings::knob_rows(&searched, protocol).into_iter().flatten();
         rows.filter(|row| !asked.contains(row) && !self.rules.contains(row)).collect()
     }
 }

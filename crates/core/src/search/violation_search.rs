@@ -1,6 +1,7 @@
 //! The search for a run that shows what comes of a broken rule.
 
 use crate::catalogue::protocol_entry::ProtocolEntry;
+use crate::forms::settings;
 use crate::run::contradicting_entries::ContradictingEntries;
 use crate::search::chaos::random_scenario;
 use crate::search::shrink::Shrinker;
@@ -66,7 +67,7 @@ impl ViolationSearch {
     /// Begins to search with the settings of the session.
     #[must_use]
     pub fn begin(session: &Session) -> Self {
-        Self::with_settings(session.scenario_of_branch(), session.protocol_entry())
+        Self::with_settings(settings::scenario_of_branch(session), session.protocol_entry())
     }
 
     pub(super) fn with_settings(mut settings: Scenario, protocol: &ProtocolEntry) -> Self {

@@ -2,7 +2,7 @@
 
 use super::SwarmSession;
 use crate::catalogue::protocol_catalogue;
-use crate::forms::settings::{NetworkSetting, Setting, SettingRow, SettingScope};
+use crate::forms::settings::{self, NetworkSetting, Setting, SettingRow, SettingScope};
 use crate::scenario::TIME_MAX;
 use crate::{Error, Scenario};
 use faultline_kernel::Time;
@@ -16,8 +16,10 @@ impl SwarmSession {
     #[must_use]
     pub fn settings(&self) -> Vec<SettingRow> {
         let protocol = protocol_catalogue::protocol(&self.scenario.protocol);
-        let knobs = protocol.map(|protocol| self.scenario.knob_rows(protocol)).unwrap_or_default();
-        let network = self.scenario.network_rows(SettingScope::All);
+        let knobs = protocol
+            .map(|protocol| settings::knob_rows(&self.scenario, protocol))
+            .unwrap_or_default();
+        let network = settings::network_rows(&self.scenario, SettingScope::All);
         // In cycles no message takes time; and there are no disks to wait for.
         let in_cycles = self.scenario.time == Some(TimeModel::Cycles);
         let has_effect = |row: &SettingRow| match row.setting {
@@ -28,7 +30,7 @@ impl SwarmSession {
             _ => true,
         };
         let rows = knobs.into_iter().flatten().chain(network.into_iter().filter(has_effect));
-        rows.chain([self.scenario.seed_row()]).collect()
+        rows.chain([settings::seed_row(&self.scenario)]).collect()
     }
 
     /// The same swarm with another value for a setting, from its beginning.
@@ -38,7 +40,7 @@ impl SwarmSession {
     pub fn with_setting(&self, row: &SettingRow, value: u64) -> Result<Scenario, Error> {
         let mut scenario = Scenario { open_us: Some(Time::ZERO), ..self.scenario() };
         let protocol = protocol_catalogue::protocol(&scenario.protocol)?;
-        scenario.set(protocol, row, value)?;
+        settings::set(&mut scenario, protocol, row, value)?;
         // With other settings it may go on for longer.
         if !self.scenario.library_id.is_empty() {
             let until = scenario.until_us.map(|until| Time(until.0 * LONGER));

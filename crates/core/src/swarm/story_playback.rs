@@ -34,22 +34,20 @@ impl SwarmRun {
     }
 }
 
-impl Telling {
-    /// The story of a swarm, if one is told.
-    #[must_use]
-    pub fn of_swarm(swarm: &SwarmSession) -> Option<Self> {
-        // The slice that shows an answer may be later than its moment.
-        let mut stops = swarm.story.steps.iter().map(Step::last_moment);
-        let stop = stops.rfind(|stop| swarm.time_that_shows(*stop) == swarm.time());
-        let story = swarm.story()?;
-        let now = stop.filter(|stop| *stop >= story.moments[story.steps.len() - 1]);
-        let now = now.unwrap_or(swarm.time());
-        let story = swarm.story.with_verdict_at(now, story, &|it| swarm.right_answer(it));
-        Self::new(&swarm.story, story, now, swarm.playing, None)
-    }
-}
-
 impl SwarmSession {
+    /// Its story, if one is told.
+    #[must_use]
+    pub fn telling(&self) -> Option<Telling> {
+        // The slice that shows an answer may be later than its moment.
+        let mut stops = self.story.steps.iter().map(Step::last_moment);
+        let stop = stops.rfind(|stop| self.time_that_shows(*stop) == self.time());
+        let story = self.story()?;
+        let now = stop.filter(|stop| *stop >= story.moments[story.steps.len() - 1]);
+        let now = now.unwrap_or(self.time());
+        let story = self.story.with_verdict_at(now, story, &|it| self.right_answer(it));
+        Telling::new(&self.story, story, now, self.playing, None)
+    }
+
     /// As [`crate::Session::results_revision`].
     #[must_use]
     pub fn results_revision(&self) -> u32 {

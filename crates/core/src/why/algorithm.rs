@@ -1,5 +1,6 @@
 //! The pseudocode of a protocol, with the line that an event has applied.
 
+use super::past_of;
 use crate::Scenario;
 use crate::catalogue::words;
 use crate::picture::Explanation;
@@ -78,31 +79,29 @@ pub struct AppliedLine {
     pub source: &'static str,
 }
 
-impl Session {
-    /// Whether the protocol has pseudocode.
-    #[must_use]
-    pub fn has_algorithm(&self) -> bool {
-        pseudocode::position(self.protocol()).is_some()
-    }
+/// Whether the protocol has pseudocode.
+#[must_use]
+pub fn has_algorithm(session: &Session) -> bool {
+    pseudocode::position(session.protocol()).is_some()
+}
 
-    /// The protocol's pseudocode, with the line that the main event of an explanation has applied.
-    #[must_use]
-    pub fn algorithm(&self, explanation: &Explanation) -> Option<Algorithm> {
-        let past = Past::new(self, explanation);
-        let code = past.pseudocode?;
-        let main = past.reported(explanation).first().copied();
-        let events = main.map_or_else(Vec::new, |event| stand_ins(&past, event));
-        let is_extension =
-            |event: u32| past.note_kind(event).is_some_and(|kind| has(&code.extensions, kind.id));
-        let mut of_core = events.iter().copied().take_while(|event| !is_extension(*event));
-        let applied = of_core.find_map(|event| applied_line(&past, &code.lines, event));
-        Some(Algorithm {
-            lines: algorithm_lines(self.opened_scenario()),
-            is_extension: applied.is_none() && events.into_iter().any(is_extension),
-            applied,
-            also_applied: Vec::new(),
-        })
-    }
+/// The protocol's pseudocode, with the line that the main event of an explanation has applied.
+#[must_use]
+pub fn algorithm_of(session: &Session, explanation: &Explanation) -> Option<Algorithm> {
+    let past = past_of(session, explanation);
+    let code = past.pseudocode?;
+    let main = past.reported(explanation).first().copied();
+    let events = main.map_or_else(Vec::new, |event| stand_ins(&past, event));
+    let is_extension =
+        |event: u32| past.note_kind(event).is_some_and(|kind| has(&code.extensions, kind.id));
+    let mut of_core = events.iter().copied().take_while(|event| !is_extension(*event));
+    let applied = of_core.find_map(|event| applied_line(&past, &code.lines, event));
+    Some(Algorithm {
+        lines: algorithm_lines(session.opened_scenario()),
+        is_extension: applied.is_none() && events.into_iter().any(is_extension),
+        applied,
+        also_applied: Vec::new(),
+    })
 }
 
 impl Algorithm {

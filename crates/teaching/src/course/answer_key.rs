@@ -4,7 +4,7 @@ use super::identity::StoryIdentity;
 use super::{Item, TASK_EVENTS_MAX};
 use faultline_core::internal::simulation;
 use faultline_core::swarm::{SliceProgress, SwarmRun};
-use faultline_core::{Error, HeadlessRun, Question, Scenario};
+use faultline_core::{Error, HeadlessRun, Question, Scenario, script};
 use faultline_kernel::Time;
 use faultline_sim::Progress;
 
@@ -69,7 +69,8 @@ impl AnswerKey {
         };
         let number = |(right, numbers): (Option<usize>, &Vec<usize>)| Some(numbers[right?]);
         let right_answers = right_answers.into_iter().zip(&identity.numbers).map(number).collect();
-        let task_steps = (0..story.steps.len()).filter(|it| story.has_graded_task(*it)).collect();
+        let task_steps =
+            (0..story.steps.len()).filter(|it| script::has_graded_task(&story, *it)).collect();
         Ok(Self { story, identity, right_answers, task_steps })
     }
 

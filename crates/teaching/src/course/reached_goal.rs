@@ -9,7 +9,7 @@ use super::{SOLUTION_INPUTS_MAX, TASK_EVENTS_MAX};
 use faultline_core::internal::library;
 use faultline_core::internal::node_count;
 use faultline_core::internal::quoted;
-use faultline_core::playground::{SCENE, began_in_playground};
+use faultline_core::playground::{self, SCENE, began_in_playground};
 use faultline_core::{NodeId, Scenario, Session};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
@@ -105,7 +105,8 @@ impl ReachedGoal {
 }
 
 fn holds(session: &Session, goal: &str) -> bool {
-    let goals = session.narration().map(|narration| narration.goals).unwrap_or_default();
+    let goals =
+        playground::narration_of(session).map(|narration| narration.goals).unwrap_or_default();
     goals.iter().any(|row| row.id == goal && row.is_reached)
 }
 

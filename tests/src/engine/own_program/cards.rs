@@ -1,8 +1,8 @@
 //! The cards of a program's messages.
 
 use super::{PARTITION, apply, host, open, played, scenario};
-use faultline_lab::Command;
 use faultline_lab::cards::{self, Foresight};
+use faultline_lab::{Command, log_export};
 
 #[test]
 fn a_card_predicts_what_a_program_does_and_leaves_its_run_alone() {
@@ -22,5 +22,5 @@ fn a_card_predicts_what_a_program_does_and_leaves_its_run_alone() {
     }
     assert!(compared > 30, "{compared}");
     apply(&mut session, Command::RunTo(untouched.moment().time));
-    assert_eq!(session.csv(), untouched.csv());
+    assert_eq!(log_export::csv(&session), log_export::csv(&untouched));
 }

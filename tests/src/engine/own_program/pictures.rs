@@ -2,7 +2,7 @@
 
 use super::{PARTITION, apply, host, open, played, scenario};
 use faultline_lab::picture::{Picture, Point, Rect, Shape, Subject};
-use faultline_lab::{Command, NodeId, Time};
+use faultline_lab::{Command, NodeId, Time, why};
 
 const STAGE: Point = Point::new(940.0, 563.0);
 
@@ -50,7 +50,11 @@ fn the_sequence_diagram_of_a_verdict_has_the_lost_message_and_the_wrong_reply() 
     host();
     let (session, report) = played(scenario("broadcast", "once", PARTITION));
     let violation = session.properties().remove(1).broken.expect("the replies are wrong");
-    let diagram = session.sequence_diagram(&session.explanation_of(Some(violation.event)), STAGE);
+    let diagram = why::sequence_diagram(
+        &session,
+        &why::explanation_of(&session, Some(violation.event)),
+        STAGE,
+    );
     let finding = &report.findings[0];
     let (loss, _) = finding.missed.expect("a partition was in the way");
     assert!(diagram.events.contains(&loss) && diagram.events.contains(&finding.event));

@@ -8,7 +8,7 @@ use crate::engine::random_sessions::{
 use crate::support::random_commands::random_session;
 use faultline_lab::code::{self, Validity, Workload};
 use faultline_lab::picture::Point;
-use faultline_lab::{Command, Input, NodeId, Session, Time, drawing, link};
+use faultline_lab::{Command, Input, NodeId, Session, Time, drawing, link, log_export};
 
 #[test]
 fn seeking_calls_no_program() {
@@ -41,10 +41,13 @@ fn a_branch_is_the_run_that_its_inputs_give_from_the_start() {
         apply(&mut session, Command::Intervene(input));
         apply(&mut session, Command::RunTo(end));
         let (anew, report) = played(code::with_program(&session, "gossip").expect("it is sound"));
-        assert_eq!((anew.csv(), Some(report)), (session.csv(), code::report(&session)));
+        assert_eq!(
+            (log_export::csv(&anew), Some(report)),
+            (log_export::csv(&session), code::report(&session))
+        );
     }
     let received = open(link::decode(&session.fragment()).expect("the link is sound"));
-    assert_eq!((received.notice(), received.csv()), (None, session.csv()));
+    assert_eq!((received.notice(), log_export::csv(&received)), (None, log_export::csv(&session)));
     assert_eq!((code::program(&received), received.branches().len()), (Some("gossip"), 5));
 }
 
@@ -99,8 +102,8 @@ fn few_instances_are_alive_however_many_runs_there_are() {
             assert!(host.alive.get() <= 64, "{}", host.alive.get());
         }
     }
-    let alone = played(large).0.csv();
-    assert!(sessions.iter().all(|session| session.csv() == alone));
+    let alone = log_export::csv(&played(large).0);
+    assert!(sessions.iter().all(|session| log_export::csv(session) == alone));
     drop(sessions);
     assert_eq!(host.alive.get(), 0);
 }
@@ -121,7 +124,11 @@ fn a_message_has_its_words_its_body_and_its_line() {
     let words = format!("gossip {}", value.trim_end_matches('}'));
     let [from, to] = [message.name.from, message.name.to].map(|node| node.index());
     assert_eq!(text_of(&session, sent), format!("n{from} sends “{words}” to n{to}."));
-    assert!(session.shiviz().contains("\nn0 {\"n0\":1}\nn0 starts"), "{}", session.shiviz());
+    assert!(
+        log_export::shiviz(&session).contains("\nn0 {\"n0\":1}\nn0 starts"),
+        "{}",
+        log_export::shiviz(&session)
+    );
     assert_eq!(panel.title, format!("{words}, n{from} → n{to}"));
     assert_eq!((&panel.fields[1].value, code::line_of(&session, sent)), (&body, Some(SEND_LINE)));
 }

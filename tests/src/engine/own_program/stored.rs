@@ -3,7 +3,7 @@
 use super::{PARTITION, host, played, read, scenario};
 use faultline_kernel::Digest;
 use faultline_lab::code::{self, Workload};
-use faultline_lab::settings::Setting;
+use faultline_lab::settings::{self, Setting};
 use faultline_lab::{Input, NodeId, Scenario, ScenarioFile, Session, link, protocols};
 
 #[test]
@@ -82,9 +82,9 @@ fn the_example_of_the_manual_is_sound_and_its_table_has_every_knob() {
     let example = section.split("```").nth(1).and_then(|block| block.strip_prefix("text"));
     let file = ScenarioFile::from_toml(example.expect("it begins with one")).expect("it is TOML");
     let session = Session::open(file.scenario().expect("it is sound")).expect("it opens");
-    for row in session.knob_settings().concat() {
+    for row in settings::knob_settings(&session).concat() {
         let Setting::Knob(id) = row.setting else { panic!("{row:?}") };
-        let choice = session.setting_choice(row.setting);
+        let choice = settings::setting_choice(&session, row.setting);
         let named = choice.map(|it| format!("`{}`", it.options[row.default as usize]));
         let default = named.unwrap_or_else(|| row.default.to_string());
         assert!(section.contains(&format!("| `{id}` | {default} |")), "{id}");

@@ -3,9 +3,9 @@
 use super::nodes::REPLY_LINE;
 use super::{PARTITION, host, open, played, read, scenario, text_of};
 use faultline_lab::code::{self, Checker, Fault, Search, Validity, Workload};
-use faultline_lab::many_runs::ManyRuns;
+use faultline_lab::many_runs::{self, ManyRuns};
 use faultline_lab::violation_search::SearchState;
-use faultline_lab::{HeadlessRun, Input, NodeId, Scenario, chaos};
+use faultline_lab::{HeadlessRun, Input, NodeId, Scenario, chaos, log_export};
 
 const PROXY: &str = "proxy 'lin-kv'";
 
@@ -118,7 +118,7 @@ fn no_fault_touches_clients_and_services() {
         { at = "1s", do = "cut", groups = [["n0", "c2"], ["n1", "lin-kv"]] },
     ]"#;
     let (session, report) = played(scenario("lin-kv", PROXY, faults));
-    assert_eq!(session.csv().matches("This had no effect").count(), 3);
+    assert_eq!(log_export::csv(&session).matches("This had no effect").count(), 3);
     assert!(report.summary.ends_with("Of 50 requests 50 have had a reply."), "{}", report.summary);
     assert_eq!(session.scene().sides, [[NodeId(0)], [NodeId(1)], [NodeId(2)]]);
     assert!(session.node_panel(NodeId(3)).expect("it is c1").actions.is_empty());
@@ -199,7 +199,8 @@ fn many_seeds_count_the_runs_that_fail() {
     host();
     for (program, broken) in [("once", 1.0), ("gossip", 0.0)] {
         let session = open(scenario("broadcast", program, PARTITION));
-        let mut runs = ManyRuns::begin(&session, session.usual_length()).expect("it is short");
+        let mut runs =
+            ManyRuns::begin(&session, many_runs::usual_length(&session)).expect("it is short");
         while runs.played() < 2 {
             runs.step().expect("it is short");
         }

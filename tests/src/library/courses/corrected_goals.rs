@@ -2,6 +2,7 @@
 
 use super::super::receipts::{claim, claiming, course_of, forged, grade, progress_of, receipt};
 use crate::support::reading::{at_step, intervene};
+use faultline_lab::results::story_result;
 use faultline_lab::{Input, NodeId, Scenario, script};
 use serde_json::json;
 
@@ -16,7 +17,8 @@ fn story(text: &str) -> Scenario {
 fn marks(text: &str, input: Input) -> [[usize; 3]; 3] {
     let (course, mut session) = (course_of(&story(text)), at_step(&story(text), 0));
     intervene(&mut session, input);
-    let edition = session.story_result().expect("it has a story").identity.editions.remove(0);
+    let edition =
+        story_result::of_session(&session).expect("it has a story").identity.editions.remove(0);
     [&edition[..8], &[&edition[..8], ".2"].concat(), &edition].map(|edition| {
         let mut solution = claim(&session);
         solution["edition"] = json!(edition);
@@ -57,7 +59,8 @@ fn after_its_author_changes_an_open_goal_a_solution_is_unmatched() {
     assert_eq!([graded.score, graded.failed, graded.unmatched], [0, 0, 1]);
 
     // An earlier release stored no digest of the goal.
-    let edition = session.story_result().expect("it has a story").identity.editions.remove(0);
+    let edition =
+        story_result::of_session(&session).expect("it has a story").identity.editions.remove(0);
     let (course, mut solution) = (course_of(&task("A")), claim(&session));
     solution["edition"] = json!([&edition[..8], ".2"].concat());
     let graded = grade(&course, &forged(&course, &claiming(&course, &solution)));

@@ -7,6 +7,7 @@ use crate::support::random_commands::open;
 use faultline_kernel::Span;
 use faultline_lab::Command;
 use faultline_lab::course::{Course, Grade, Item, Progress};
+use faultline_lab::results::story_result;
 use serde_json::{Value, json};
 
 const NO: &str = r#"{ text = "No" },"#;
@@ -111,7 +112,10 @@ fn an_answer_is_never_scored_against_another_question() {
 fn a_changed_question_is_asked_anew_and_the_old_answer_stays_for_the_old_edition() {
     let changed = STORY.replace("Will n1 commit", "Does n1 commit");
     let mut progress = progress_of(&answered(&story_from(STORY), 0));
-    assert!(progress.note(&answered(&story_from(&changed), 1).story_result().expect("a story")));
+    assert!(
+        progress
+            .note(&story_result::of_session(&answered(&story_from(&changed), 1)).expect("a story"))
+    );
     let stands = |text: &str| course_of(&story_from(text)).standing(&progress).items[0];
     assert_eq!([STORY, &changed].map(stands).map(|it| (it.answered, it.right)), [(1, 0), (1, 1)]);
 }
@@ -176,7 +180,7 @@ fn work_on_an_earlier_edition_of_a_library_story_is_kept_beside_the_new() {
     let mut progress: Progress =
         serde_json::from_value(json!({ "results": { "raft/first-leader": old } })).expect("sound");
     assert_eq!(progress.library_standing("raft", "first-leader").answered, 0);
-    let result = answered(&story, 0).story_result().expect("it has a story");
+    let result = story_result::of_session(&answered(&story, 0)).expect("it has a story");
     assert!(progress.note(&result));
     let item = Item::story("raft/first-leader").expect("it exists");
     assert_eq!(progress.standing(&item).answered, item.questions());

@@ -7,6 +7,7 @@ use crate::support::random_commands::open;
 use faultline_lab::course::{
     Course, CourseFile, FileKind, Item, ItemKind, Progress, ready_courses,
 };
+use faultline_lab::results::story_result;
 use faultline_lab::{Command, Input, Scenario, ScenarioFile, Time, link};
 use serde_json::json;
 
@@ -164,7 +165,9 @@ fn a_copy_of_a_library_story_has_the_same_key_whatever_the_library_says() {
 fn assert_work_counts(course: &Course) {
     let (item, mut progress) = (&course.items()[0], Progress::default());
     let session = answered(&link::decode(&item.fragment()).expect("it is sound"), 0);
-    assert!(progress.note(&session.story_result().expect("it has a story").in_item(item)));
+    assert!(
+        progress.note(&story_result::of_session(&session).expect("it has a story").in_item(item))
+    );
     assert!(item.questions() > 0 && progress.standing(item).answered == item.questions());
     let graded = grade(course, &receipt(course, "Ann", &progress));
     assert!(graded.items[0].answers.iter().all(Option::is_some), "{graded:?}");
@@ -213,6 +216,6 @@ fn an_intervention_in_the_trunk_of_a_story_is_a_readers() {
     {
         apply(&mut session, command);
     }
-    let question = session.story_result().expect("it has a story").questions.remove(0);
+    let question = story_result::of_session(&session).expect("it has a story").questions.remove(0);
     assert_eq!((question.chosen, question.right), (Some(0), None));
 }

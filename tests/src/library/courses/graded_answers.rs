@@ -5,6 +5,7 @@ use super::{STORY, answered, read, solve, story_from};
 use crate::library::receipts::{course_of, grade, read_to_the_end, receipt};
 use faultline_lab::course::{Course, Mode, Progress, StoryResult};
 use faultline_lab::problem::Answer;
+use faultline_lab::results::story_result;
 use serde_json::json;
 
 const BALANCER: &str = "balancer/one-slow";
@@ -22,7 +23,7 @@ fn with_ids(story: &str) -> Course {
 /// The results of a reader who gets all of the first item wrong, and of one who gets it right.
 fn wrong_and_right(course: &Course) -> [StoryResult; 2] {
     let story = course.items()[0].scenario().unwrap().unwrap();
-    let mut right = read_to_the_end(&story, 0).story_result().unwrap();
+    let mut right = story_result::of_session(&read_to_the_end(&story, 0)).unwrap();
     assert!(!right.questions.is_empty());
     right.questions.iter_mut().for_each(|question| question.chosen = question.right);
     let mut wrong = right.clone();
@@ -159,9 +160,9 @@ fn no_course_forgets_the_graded_answers_of_a_story() {
     solve(&mut session);
     for course in [&homework, &practice] {
         let (item, mut progress) = (&homework.items()[0], Progress::default());
-        progress.note_in_item(item, &session.story_result().unwrap());
+        progress.note_in_item(item, &story_result::of_session(&session).unwrap());
         progress.forget(course);
-        progress.note_in_item(item, &answered(&story, 1).story_result().unwrap());
+        progress.note_in_item(item, &story_result::of_session(&answered(&story, 1)).unwrap());
         let standing = progress.standing(item);
         assert_eq!((standing.answered, standing.right, standing.solved), (1, 0, 0));
     }

@@ -9,6 +9,7 @@ use faultline_lab::course::{
     COMPACT_CHARS_MAX, Course, ITEMS_MAX, Item, POINTS_MAX, Progress, Solution,
 };
 use faultline_lab::results::achievements::Achievements;
+use faultline_lab::results::story_result;
 use faultline_lab::swarm::SwarmSession;
 use faultline_lab::{Command, Scenario, StoryPhase, Time};
 use faultline_wasm::host_message::HostFieldValue;
@@ -24,7 +25,9 @@ fn the_first_answer_stays_when_the_story_is_read_again_or_opened_again() {
     apply(&mut session, Command::ReadAgain);
     read_on(&mut session, 1);
     assert_eq!((session.results_revision(), &progress_of(&session)), (revision, &progress));
-    assert!(!progress.note(&answered(&story, 1).story_result().expect("it has a story")));
+    assert!(
+        !progress.note(&story_result::of_session(&answered(&story, 1)).expect("it has a story"))
+    );
     let item = course_of(&story).standing(&progress).items[0];
     assert_eq!((item.answered, item.right, item.has_ended, item.is_done), (1, 0, true, false));
 }
@@ -36,12 +39,16 @@ fn an_answer_counts_at_once_and_is_not_given_away_before_the_run_decides() {
     apply(&mut session, Command::RunTo(Time(225_000)));
     assert_eq!(session.results_revision(), 0);
     apply(&mut session, Command::Answer(1));
-    let (result, revision) = (session.story_result().expect("a story"), session.results_revision());
+    let (result, revision) =
+        (story_result::of_session(&session).expect("a story"), session.results_revision());
     assert_eq!((result.questions[0].chosen, result.questions[0].right), (Some(1), None));
     assert_eq!(result_message::changes(None, &result), []);
     apply(&mut session, Command::RunTo(Time(700_000)));
     assert!(0 < revision && revision < session.results_revision());
-    assert_eq!(session.story_result().map(|it| (it.score(), it.ended)), Some((1, false)));
+    assert_eq!(
+        story_result::of_session(&session).map(|it| (it.score(), it.ended)),
+        Some((1, false))
+    );
 }
 
 #[test]
@@ -58,7 +65,7 @@ fn achievements_that_have_waited_as_text_give_the_same_result_but_only_in_their_
         let done = Achievements::of(session);
         let (answers, solutions) = (done.write_answers(&story), done.write_solutions());
         let read = Achievements::read(&story, &answers, &solutions).expect("we wrote it");
-        assert_eq!(read.result(&story), session.story_result());
+        assert_eq!(read.result(&story), story_result::of_session(&session));
         let reworded = story_from(&STORY.replace("Will n1 commit", "Will n2 commit"));
         for other in [reworded, Scenario { seed: 9, ..story.clone() }] {
             assert_eq!(Achievements::read(&other, &answers, &solutions), None);
@@ -111,7 +118,8 @@ fn the_answer_in_a_swarm_is_kept_and_graded() {
         while swarm.work(u64::MAX) || swarm.playing() || !has_ended(&mut swarm, answer) {
             swarm.tick(250.0);
         }
-        let (result, mut progress) = (swarm.story_result().expect("a story"), Progress::default());
+        let (result, mut progress) =
+            (story_result::of_swarm(&swarm).expect("a story"), Progress::default());
         assert!(progress.note(&result) && swarm.results_revision() > 0);
         let graded = grade(&course, &receipt(&course, "Ann", &progress));
         assert_eq!((graded.score, graded.done), (result.score(), 1));
@@ -139,7 +147,7 @@ fn hardest_record(items: &[Item]) -> Progress {
     let mut progress = Progress::default();
     for item in items {
         let story = item.scenario().expect("it opens").expect("it is a story");
-        let mut result = open(&story).story_result().expect("it has steps");
+        let mut result = story_result::of_session(&open(&story)).expect("it has steps");
         result.ended = true;
         result.questions.iter_mut().for_each(|question| question.chosen = Some(0));
         result.tasks.iter_mut().for_each(|task| task.solution = Some(Solution::default()));
@@ -194,14 +202,14 @@ fn the_record_of_the_largest_course_fits_into_scorm_and_says_which_solutions_it_
 fn a_host_is_told_of_each_result_once_and_can_give_the_record_back() {
     let story = story_from(STORY);
     let mut session = answered(&story, 1);
-    let before = session.story_result().expect("it has a story");
+    let before = story_result::of_session(&session).expect("it has a story");
     let told = json!(result_message::changes(None, &before));
     let text = "Will n1 commit the write while it is cut off?";
     let answer = json!({ "type": "answer", "story": before.key, "step": 2, "text": text,
         "chosen": 2, "right": 2, "correct": true });
     assert_eq!(told, json!([answer, { "type": "end", "story": before.key, "score": 1, "max": 2 }]));
     solve(&mut session);
-    let now = session.story_result().expect("it has a story");
+    let now = story_result::of_session(&session).expect("it has a story");
     let told = json!(result_message::changes(Some(&before), &now));
     assert_eq!((&told[0]["type"], &told[0]["interventions"]), (&json!("task"), &json!(1)));
     assert!(told[1].is_null() && result_message::changes(Some(&now), &now).is_empty());
@@ -224,6 +232,9 @@ fn a_program_that_tells_no_story_learns_of_the_solution_in_a_link() {
     solve(&mut solver);
     let mut session = open(&solver.scenario_for_link());
     session.check_untold_task();
-    assert_eq!(session.story_result().map(|it| it.tasks), solver.story_result().map(|it| it.tasks));
+    assert_eq!(
+        story_result::of_session(&session).map(|it| it.tasks),
+        story_result::of_session(&solver).map(|it| it.tasks)
+    );
     assert!(!session.has_story());
 }

@@ -3,8 +3,8 @@
 use crate::library::pictures::{STAGES, go_to, texts};
 use crate::support::random_commands::{apply, open};
 use faultline_kernel::Span;
-use faultline_lab::playground::JournalIcon;
 use faultline_lab::playground::start_scene;
+use faultline_lab::playground::{self, JournalIcon};
 use faultline_lab::{Command, Input, NodeId, Session, library_scenario};
 
 fn start(protocol: &str) -> Session {
@@ -21,7 +21,8 @@ fn act(session: &mut Session, input: Input, wait_ms: u64) {
 }
 
 fn press(session: &mut Session, id: &str, wait_ms: u64) {
-    let mut buttons = session.narration().expect("it is a playground").buttons.into_iter();
+    let mut buttons =
+        playground::narration_of(session).expect("it is a playground").buttons.into_iter();
     act(session, buttons.find(|button| button.id == id).expect("it is offered").input, wait_ms);
 }
 
@@ -31,7 +32,7 @@ fn assert_shows(session: &Session, wanted: &[&str]) {
 }
 
 fn first_sentence(session: &Session) -> &'static str {
-    session.narration().expect("it is a playground").sentences[0].id
+    playground::narration_of(session).expect("it is a playground").sentences[0].id
 }
 
 #[test]
@@ -43,7 +44,7 @@ fn a_system_that_takes_one_request_at_a_time_is_free_for_the_first_of_the_reader
             assert_eq!(first_sentence(&session), "not-begun", "{protocol}");
             press(&mut session, button, 6);
             assert_ne!(first_sentence(&session), "not-begun", "{protocol} after {delay_ms} ms");
-            let journal = session.journal();
+            let journal = playground::journal_of(&session);
             assert!(journal.iter().all(|it| it.icon != JournalIcon::Setback), "{journal:#?}");
         }
     }

@@ -6,7 +6,9 @@ use crate::library::pictures::{
 use crate::library::stories_in_motion::story;
 use crate::support::random_commands::{apply, open};
 use faultline_lab::picture::{Colour, Paint, Picture, Point, Shape, Subject};
-use faultline_lab::{Command, Input, NodeId, Scenario, Session, Time, library_scenario, protocols};
+use faultline_lab::{
+    Command, Input, NodeId, Scenario, Session, Time, library_scenario, playground, protocols, why,
+};
 use serde_json::{Value, json};
 
 const PHONE: Point = Point::new(390.0, 340.0);
@@ -23,7 +25,7 @@ pub(super) fn playground(protocol: &str, keys: &Value) -> Session {
 
 pub(super) fn explained(session: &mut Session, time_ms: u64) -> Picture {
     go_to(session, Time(time_ms * 1_000));
-    session.point_at_narration();
+    playground::point_at_narration(session);
     session.picture(STAGES[0])
 }
 
@@ -53,7 +55,7 @@ pub(super) fn lines(picture: &Picture, subject: impl Fn(Subject) -> bool) -> Vec
 /// The sequence diagram for the sentence at this time.
 fn why(session: &mut Session, time_ms: u64) -> Picture {
     explained(session, time_ms);
-    session.sequence_diagram(&session.explanation_of(None), STAGES[0]).picture
+    why::sequence_diagram(session, &why::explanation_of(session, None), STAGES[0]).picture
 }
 
 #[test]
@@ -241,9 +243,13 @@ fn the_arrow_comes_from_the_acceptor_that_the_sentence_names() {
         let keys = json!({ "seed": seed, "inputs": [request(10, "n1"), request(300, "n2")] });
         let mut session = playground("paxos", &keys);
         go_to(&mut session, Time(600_000));
-        let line = session.journal().into_iter().find(|it| it.reason.contains("reported that"));
+        let line = playground::journal_of(&session)
+            .into_iter()
+            .find(|it| it.reason.contains("reported that"));
         apply(&mut session, Command::Seek(line.expect("n2 adopts the value").moment));
-        let sentence = session.point_at_narration().and_then(|it| it.explanation).expect("a line");
+        let sentence = playground::point_at_narration(&mut session)
+            .and_then(|it| it.explanation)
+            .expect("a line");
         let picture = session.picture(STAGES[0]);
         let named = sentence.nodes.iter().find(|node| node.0 >= 2).expect(&sentence.text);
         let words = texts(&picture, link(named.0 + 1, 2)).join(" ");

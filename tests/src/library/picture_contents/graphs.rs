@@ -5,7 +5,7 @@ use crate::library::pictures::{go_to, outlines, texts};
 use crate::support::random_commands::{apply, open, sandbox};
 use faultline_kernel::{NodeId, Time};
 use faultline_lab::picture::{Colour, Picture, Point, Shape, Subject};
-use faultline_lab::{Command, Input};
+use faultline_lab::{Command, Input, playground};
 use serde_json::{Value, json};
 
 const LAPTOP: Point = Point::new(900.0, 520.0);
@@ -101,7 +101,7 @@ fn the_legend_does_not_explain_lines_that_a_fault_has_hidden() {
     apply(&mut session, Command::Intervene(Input::Crash { node: NodeId(21) }));
     for time_ms in [100, 300, 600] {
         go_to(&mut session, Time(time_ms * 1_000));
-        session.point_at_narration();
+        playground::point_at_narration(&mut session);
         let picture = session.picture(Point::new(1_400.0, 600.0));
         let has_lines = picture.marks.iter().any(|mark| matches!(mark.subject, Subject::Link(..)));
         let legend = texts(&picture, |it| it == Subject::Legend);

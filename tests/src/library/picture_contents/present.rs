@@ -7,7 +7,7 @@ use crate::support::random_commands::{apply, open};
 use faultline_kernel::Span;
 use faultline_lab::lower_views::{Id, Role, space_time_diagram, table};
 use faultline_lab::picture::{Colour, Picture, Point, Rect, Shape, Subject, partition};
-use faultline_lab::{Command, Input, NodeId, Scenario, Session, Time, link};
+use faultline_lab::{Command, Input, NodeId, Scenario, Session, Time, link, playground};
 use serde_json::json;
 
 const PROTOCOLS: [&str; 3] = ["raft", "paxos", "rumour"];
@@ -167,8 +167,11 @@ fn a_refusal_stays_in_the_journal_while_the_situation_changes() {
     apply(&mut session, Command::Intervene(Input::request(NodeId(1), None)));
     for (milliseconds, id) in [(10, "leader-in-minority"), (2_000, "two-leaders")] {
         after(&mut session, milliseconds);
-        assert_eq!(session.narration().and_then(|it| it.explanation).map(|it| it.id), Some(id));
-        let journal = session.journal();
+        assert_eq!(
+            playground::narration_of(&session).and_then(|it| it.explanation).map(|it| it.id),
+            Some(id)
+        );
+        let journal = playground::journal_of(&session);
         assert!(journal.iter().any(|it| it.text.contains("not the leader")), "{journal:#?}");
     }
 }
@@ -193,7 +196,7 @@ fn the_table_of_logs_stands_beside_the_graph_in_a_playground() {
     apply(&mut session, Command::Intervene(Input::cut(&[vec![N1, NodeId(4)]])));
     session.set_focus("logs");
     after(&mut session, 50);
-    session.point_at_narration().expect("it is a playground");
+    playground::point_at_narration(&mut session).expect("it is a playground");
     let picture = session.picture(STAGES[0]);
     let written = texts(&picture, |_| true);
     assert_eq!(picture.sides.len(), 2);

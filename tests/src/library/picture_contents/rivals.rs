@@ -4,7 +4,7 @@ use crate::library::pictures::{go_to, picture_at, texts};
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
 use faultline_lab::picture::{Colour, Picture, Point, Rect, Shape, Subject};
-use faultline_lab::{Scenario, library_scenario};
+use faultline_lab::{Scenario, library_scenario, playground};
 use serde_json::{Value, json};
 
 const LAPTOP: Point = Point::new(900.0, 520.0);
@@ -192,7 +192,7 @@ fn idle_proposers_leave_their_lanes_to_acceptors() {
 fn the_sentence_about_a_choice_counts_the_acceptors_that_it_points_at() {
     let mut session = open(&library_scenario("paxos", "playground").expect("it is there"));
     go_to(&mut session, Time(90_000));
-    let sentences = session.narration().expect("it has a playground").sentences;
+    let sentences = playground::narration_of(&session).expect("it has a playground").sentences;
     let chosen = sentences.iter().find(|sentence| sentence.id == "chosen").expect("it is said");
     assert!(chosen.text.contains("3 of the 3 acceptors"), "{}", chosen.text);
     assert_eq!(chosen.nodes.len(), 3);

@@ -4,7 +4,7 @@ use crate::library::pictures::{STAGES, go_to, texts};
 use crate::support::random_commands::{apply, open};
 use faultline_kernel::{Span, Time};
 use faultline_lab::picture::Subject;
-use faultline_lab::{Command, Input, NodeId, Session, library_scenario};
+use faultline_lab::{Command, Input, NodeId, Session, library_scenario, playground};
 use serde_json::{Value, json};
 
 /// A playground whose first request is done.
@@ -16,7 +16,7 @@ fn playground(protocol: &str) -> Session {
 
 fn wait(session: &mut Session, milliseconds: u64) {
     go_to(session, session.moment().time + Span::millis(milliseconds));
-    session.point_at_narration().expect("it is a playground");
+    playground::point_at_narration(session).expect("it is a playground");
 }
 
 fn ask(session: &mut Session, node: u32, request: Value) {
@@ -154,7 +154,8 @@ fn a_cut_is_explained_before_the_general_rule() {
     let cut = Input::CutLink { from: NodeId(3), to: NodeId(4), both: true };
     apply(&mut session, Command::Intervene(cut));
     wait(&mut session, 10);
-    let explanation = session.narration().and_then(|narration| narration.explanation);
+    let explanation =
+        playground::narration_of(&session).and_then(|narration| narration.explanation);
     assert_eq!(explanation.map(|sentence| sentence.id), Some("cut-loses-messages"));
 }
 

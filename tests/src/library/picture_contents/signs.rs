@@ -7,7 +7,7 @@ use faultline_kernel::Time;
 use faultline_lab::drawing::{PictureKind, Still, Style, Theme};
 use faultline_lab::picture::{Colour, Picture, Point, Rect, Shape, Subject};
 use faultline_lab::swarm::SwarmSession;
-use faultline_lab::{Command, MarkLevel, Scenario, library_scenario};
+use faultline_lab::{Command, MarkLevel, Scenario, library_scenario, space_time, why};
 
 const LAPTOP: Point = Point::new(900.0, 520.0);
 /// The protocols whose space-time diagrams are checked. Each diagram plays its run anew.
@@ -127,10 +127,10 @@ fn a_partition_is_a_dashed_line_between_tinted_sides_and_an_uncommitted_entry_is
 fn in_a_sequence_diagram_lost_messages_end_at_the_wall_and_a_new_leader_has_a_crown() {
     let mut session = open(&story("raft", "leader-cut-off"));
     go_to(&mut session, Time(700_000));
-    let marks = session.space_time(Time::ZERO).marks;
+    let marks = space_time::since(&session, Time::ZERO).marks;
     let election = marks.iter().rfind(|mark| mark.kind == Some(MarkLevel::Leadership));
-    let explanation = session.explanation_of(election.map(|mark| mark.event));
-    let picture = session.sequence_diagram(&explanation, LAPTOP).picture;
+    let explanation = why::explanation_of(&session, election.map(|mark| mark.event));
+    let picture = why::sequence_diagram(&session, &explanation, LAPTOP).picture;
     let Some(Shape::Path(wall, _)) = picture.marks[0].shapes.last() else { panic!("no wall") };
     let offsets: Vec<f32> = crosses(&picture).iter().map(|it| it.centre().y - wall[0].y).collect();
     assert!(offsets.len() == 2 && offsets.iter().all(|it| it.abs() < 0.1), "{offsets:?}");

@@ -5,7 +5,7 @@ use crate::parallel::for_each_on_all_cores;
 use crate::support::random_commands::settle;
 use crate::support::reading::at_step;
 use faultline_lab::internal::shown_world;
-use faultline_lab::playground::{ControlChange, began_in_playground, carried};
+use faultline_lab::playground::{self, ControlChange, began_in_playground, carried};
 use faultline_lab::{Command, Input, NodeId, Scenario, Session, Span};
 use faultline_lab::{library, library_scenario, link};
 
@@ -41,14 +41,15 @@ fn check(story: &Scenario) {
     let later = run.moment().time + Span::millis(20);
     apply(&mut run, Command::RunTo(later));
     assert!(!run.ended() && !shown_world(&run).has_stopped_timers(), "{name:?}");
-    for control in run.controls() {
+    for control in playground::controls_of(&run) {
         let value = if control.row.value < control.row.max {
             control.row.value + 1
         } else {
             control.row.min
         };
         // A control may also refuse, with a reason for the reader.
-        if let Ok(ControlChange::Scenario(replay)) = run.control_change(&control, value)
+        if let Ok(ControlChange::Scenario(replay)) =
+            playground::control_change(&run, &control, value)
             && !replay.is_swarm()
         {
             let mut replay = Session::open(*replay).unwrap();
@@ -57,7 +58,7 @@ fn check(story: &Scenario) {
             assert!(!shown_world(&replay).has_stopped_timers(), "{name:?}: {}", control.id);
         }
     }
-    for button in run.narration().unwrap().buttons {
+    for button in playground::narration_of(&run).unwrap().buttons {
         apply(&mut run, Command::Intervene(button.input));
     }
     if origin.task().is_none() {

@@ -4,7 +4,7 @@ use super::truth::Auditor;
 use faultline_kernel::illustration::{Argument, Arrival, Figure, Past, PastNote, PastRequest};
 use faultline_kernel::playground::Sentence;
 use faultline_kernel::{NodeId, Time, Value};
-use faultline_lab::playground::Journal;
+use faultline_lab::playground::{self, Journal};
 use faultline_lab::{HeadlessRun, Scenario, ScenarioFile};
 use faultline_sim::EventKind;
 use serde_json::json;
@@ -38,7 +38,7 @@ fn at(scenario: &Scenario, time: Time) -> HeadlessRun {
 }
 
 fn first_sentence(run: &HeadlessRun) -> Sentence {
-    run.playground().expect("it has one").sentences.remove(0)
+    playground::playground_at_end(run).expect("it has one").sentences.remove(0)
 }
 
 /// The lines of the journal of a whole case.
@@ -118,7 +118,7 @@ fn the_charts_of_gossip_end_at_the_count_of_the_sentence() {
     let mut counts = Vec::new();
     for time in (0..10).map(|tenth| Time(5_000 + tenth * 100_000)) {
         let run = at(&scenario, time);
-        let sentences = run.playground().expect("it has one").sentences;
+        let sentences = playground::playground_at_end(&run).expect("it has one").sentences;
         let has_count = |it: &&Sentence| it.phrase.args.iter().any(|(name, _)| *name == "knowing");
         let said = argument(sentences.iter().find(has_count).expect("it counts"), "knowing");
         let picture = |focus| run.run().head().illustrate(time, &Notes(&run), focus);
@@ -143,7 +143,12 @@ fn sentences_at_end(
     (scenario["config"], scenario["inputs"]) = (config.clone(), inputs.clone());
     let scenario = Scenario::from_value(&scenario).expect("it is sound");
     let run = at(&scenario, scenario.inputs.last().expect("it has inputs").at);
-    run.narration().expect("it has one").sentences.into_iter().map(|it| (it.id, it.text)).collect()
+    playground::narration_at_end(&run)
+        .expect("it has one")
+        .sentences
+        .into_iter()
+        .map(|it| (it.id, it.text))
+        .collect()
 }
 
 #[test]

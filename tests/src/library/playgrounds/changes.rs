@@ -2,8 +2,8 @@
 
 use super::check_each;
 use super::texts::Texts;
-use faultline_lab::playground::{ControlRow, change_arguments, explain_change};
-use faultline_lab::{Scenario, Session};
+use faultline_lab::playground::{self, ControlRow, change_arguments, explain_change};
+use faultline_lab::{Scenario, Session, settings};
 
 /// A longer sentence would not be read before it goes.
 const WORDS_MAX: usize = 50;
@@ -18,7 +18,7 @@ fn open(scenario: Scenario) -> Session {
 fn at_ends(session: &Session, control: &ControlRow) -> Vec<Session> {
     let row = &control.row;
     let ends = [row.min, row.max].into_iter().filter(|end| *end != row.value);
-    ends.map(|end| open(session.with_setting(row, end).expect(control.id))).collect()
+    ends.map(|end| open(settings::with_setting(session, row, end).expect(control.id))).collect()
 }
 
 fn problem_of(texts: &Texts, changed: &Session, before: &ControlRow) -> Option<String> {
@@ -43,7 +43,7 @@ fn every_control_explains_its_change_even_if_it_appears_only_with_other_settings
         let (texts, mut problems) = (Texts::of(&start.protocol), Vec::new());
         let (mut sessions, mut checked) = (vec![open(start.clone())], Vec::new());
         while let Some(session) = sessions.pop() {
-            for control in session.controls() {
+            for control in playground::controls_of(&session) {
                 if checked.contains(&control.id) {
                     continue;
                 }
@@ -64,7 +64,8 @@ fn a_slider_has_few_enough_stops_to_hit_each() {
             0 => control.row.max - control.row.min > 20,
             stops => stops > 22,
         };
-        let controls = open(start.clone()).controls().into_iter().filter(is_too_fine);
+        let controls =
+            playground::controls_of(&open(start.clone())).into_iter().filter(is_too_fine);
         controls.map(|control| format!("{} has too many stops", control.id)).collect()
     });
 }

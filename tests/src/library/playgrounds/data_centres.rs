@@ -7,9 +7,10 @@ use faultline_lab::link_form::{
     self, MessageScope, Override, latency_text, read_latency, read_loss,
 };
 use faultline_lab::picture::{Picture, Point, Shape, Subject};
-use faultline_lab::playground::{ControlChange, keeping_settings};
+use faultline_lab::playground::{self, ControlChange, keeping_settings};
 use faultline_lab::{
-    Command, Input, NodeId, Scenario, Session, Span, library_scenario, link, script, writing,
+    Command, Input, NodeId, Scenario, Session, Span, library_scenario, link, script, settings,
+    writing,
 };
 
 const WIDE: Point = Point::new(960.0, 600.0);
@@ -37,7 +38,7 @@ fn texts(picture: &Picture, is_wanted: fn(Subject) -> bool) -> String {
 }
 
 fn clients(session: &mut Session) -> String {
-    session.point_at_narration();
+    playground::point_at_narration(session);
     texts(&session.picture(WIDE), |it| matches!(it, Subject::Client(_)))
 }
 
@@ -93,7 +94,8 @@ fn each_action_is_one_line_of_the_journal_and_one_undo() {
         "You put all nodes back into one network.",
     ];
     for count in (0..=lines.len()).rev() {
-        let now = session.journal().into_iter().filter(|it| it.moment.time.0 >= 300_000);
+        let now =
+            playground::journal_of(&session).into_iter().filter(|it| it.moment.time.0 >= 300_000);
         assert_eq!(Vec::from_iter(now.map(|it| it.text.replace('\u{a0}', " "))), lines[..count]);
         session.apply(Command::Undo).expect("it can be undone");
         while session.work(100_000) {}
@@ -112,8 +114,13 @@ fn raft_elects_a_leader_across_three_data_centres() {
 #[test]
 fn they_survive_the_slider_a_link_a_script_and_a_new_start() {
     let mut session = raft_with_distant([3, 4]);
-    let slider = session.controls().into_iter().find(|it| it.id == "latency").expect("it has one");
-    let Ok(ControlChange::Inputs(inputs)) = session.control_change(&slider, 3) else { panic!() };
+    let slider = playground::controls_of(&session)
+        .into_iter()
+        .find(|it| it.id == "latency")
+        .expect("it has one");
+    let Ok(ControlChange::Inputs(inputs)) = playground::control_change(&session, &slider, 3) else {
+        panic!()
+    };
     act(&mut session, |_| inputs);
     let scope = MessageScope::Link { from: NodeId(0), to: NodeId(1), both: true };
     act(&mut session, |_| vec![Input::Override(Override::Loss(scope, read_loss("2.5")))]);
@@ -142,9 +149,13 @@ fn they_survive_the_slider_a_link_a_script_and_a_new_start() {
 #[test]
 fn a_replay_with_more_or_fewer_nodes_keeps_them() {
     let session = raft_with_distant([1, 2]);
-    let slider = session.controls().into_iter().find(|it| it.id == "servers").expect("it has one");
+    let slider = playground::controls_of(&session)
+        .into_iter()
+        .find(|it| it.id == "servers")
+        .expect("it has one");
     for (servers, in_first) in [(4, 2), (6, 4)] {
-        let mut replay = open(session.with_setting(&slider.row, servers).expect("it is possible"));
+        let mut replay =
+            open(settings::with_setting(&session, &slider.row, servers).expect("it is possible"));
         wait(&mut replay, 400);
         assert_eq!(Vec::from_iter(list(&replay).iter().map(|it| it.nodes.len())), [in_first, 2]);
     }
@@ -153,9 +164,13 @@ fn a_replay_with_more_or_fewer_nodes_keeps_them() {
 #[test]
 fn the_latency_inside_them_goes_with_the_last_of_them() {
     let session = raft_with_distant([4, 3]);
-    let slider = session.controls().into_iter().find(|it| it.id == "servers").expect("it has one");
+    let slider = playground::controls_of(&session)
+        .into_iter()
+        .find(|it| it.id == "servers")
+        .expect("it has one");
     for (servers, centres, inside) in [(4, 2, "0.5–1"), (3, 0, "10–15")] {
-        let mut replay = open(session.with_setting(&slider.row, servers).expect("it is possible"));
+        let mut replay =
+            open(settings::with_setting(&session, &slider.row, servers).expect("it is possible"));
         wait(&mut replay, 400);
         assert_eq!((list(&replay).len(), &*latency(&replay, 0, 1)), (centres, inside));
     }
@@ -211,7 +226,8 @@ fn in_every_playground_the_readers_client_shows_its_wait() {
     check_each(|start| {
         let mut session = open(start.clone());
         wait(&mut session, 300);
-        let buttons = session.narration().expect("it has a playground").buttons.into_iter();
+        let buttons =
+            playground::narration_of(&session).expect("it has a playground").buttons.into_iter();
         let request = buttons.map(|it| it.input).find(|it| matches!(it, Input::Request { .. }));
         act(&mut session, |_| vec![request.unwrap_or(Input::request(NodeId(0), None))]);
         let has_wait =

@@ -5,7 +5,7 @@ use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
 use faultline_lab::course::Progress;
 use faultline_lab::picture::{Point, Rect, Shape, Subject};
-use faultline_lab::playground::{Follower, buttons_at, fresh_start, start_scene, with_size};
+use faultline_lab::playground::{self, Follower, buttons_at, fresh_start, start_scene, with_size};
 use faultline_lab::{Command, Condition, Input, Scenario, Session, library_scenario};
 
 const SOURCE: NodeId = NodeId(7);
@@ -48,7 +48,7 @@ fn a_new_rumour_starts_at_the_same_source_and_meets_the_same_faults() {
     go_to(&mut session, Time(2_000_000));
     let cut = Input::cut(std::slice::from_ref(&side));
     act(&mut session, vec![cut, Input::Crash { node: NodeId(2) }]);
-    let tell = session.narration().expect("it is told").buttons.remove(0);
+    let tell = playground::narration_of(&session).expect("it is told").buttons.remove(0);
     assert!(tell.starts_afresh);
     let (scenario, faults) = fresh_start(&session);
     let mut again = open(&scenario);
@@ -66,7 +66,7 @@ fn on_a_phone_a_label_touches_its_node_or_has_a_line_to_it() {
         {
             go_to(&mut session, Time(time));
             act(&mut session, vec![input]);
-            session.point_at_narration();
+            playground::point_at_narration(&mut session);
             let picture = session.picture(Point::new(390.0, 400.0));
             let outline = outlines(&picture).iter().find(|it| it.0 == node).expect("it is drawn").1;
             let subjects = [Subject::Pointer, Subject::Node(node)];

@@ -6,8 +6,8 @@ use super::{check_each, file_of};
 use crate::library::pictures::go_to;
 use crate::support::random_commands::open;
 use faultline_kernel::NodeId;
-use faultline_lab::playground::{Journal, Remedy, SentenceRow, Tone};
-use faultline_lab::{HeadlessRun, Session, library, library_scenario, protocols};
+use faultline_lab::playground::{self, Journal, Remedy, SentenceRow, Tone};
+use faultline_lab::{HeadlessRun, Session, library, library_scenario, protocols, settings};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 
@@ -55,15 +55,16 @@ fn notes_goals_and_steps_exist() {
 
 fn offer(session: &Session, id: &str) -> Option<(SentenceRow, Remedy)> {
     let sentence = said(session, id)?;
-    session.remedy(&sentence).map(|remedy| (sentence, remedy))
+    playground::remedy_for(session, &sentence).map(|remedy| (sentence, remedy))
 }
 
 /// Whether the same actions with the offered setting lead neither to this trouble nor a violation.
 fn helps(session: &Session, (sentence, remedy): &(SentenceRow, Remedy)) -> bool {
-    let replay = session.with_setting(&remedy.row, remedy.value).expect("it was offered");
+    let replay =
+        settings::with_setting(session, &remedy.row, remedy.value).expect("it was offered");
     let mut run = HeadlessRun::begin(&replay, true).expect("it is sound");
     run.play_until(session.moment().time);
-    let sentences = run.playground().expect("it has one").sentences;
+    let sentences = playground::playground_at_end(&run).expect("it has one").sentences;
     let lines = Journal::default().of_run(&run);
     sentences.iter().all(|it| it.phrase.id != Some(sentence.id) && it.tone != Tone::Broken)
         && lines.iter().flat_map(|line| &line.sentence).all(|it| it.id != sentence.id)

@@ -4,8 +4,8 @@ use crate::library::pictures::go_to;
 use crate::support::random_commands::{self, open};
 use faultline_kernel::{NodeId, Span, Time};
 use faultline_lab::chaos::chaos;
-use faultline_lab::playground::{ControlChange, Follower, JournalLine, SentenceRow};
-use faultline_lab::{Command, HeadlessRun, Input, Session, library_scenario, link};
+use faultline_lab::playground::{self, ControlChange, Follower, JournalLine, SentenceRow};
+use faultline_lab::{Command, HeadlessRun, Input, Session, library_scenario, link, settings, why};
 
 const N1: NodeId = NodeId(0);
 
@@ -37,22 +37,25 @@ impl Reader {
     }
 
     pub(super) fn press(&mut self, id: &str) -> &mut Self {
-        let buttons = self.session.narration().expect("it has a playground").buttons;
+        let buttons = playground::narration_of(&self.session).expect("it has a playground").buttons;
         self.act(buttons.into_iter().find(|button| button.id == id).expect(id).input)
     }
 
     pub(super) fn set(&mut self, id: &str, value: u64) -> &mut Self {
-        let control = self.session.controls().into_iter().find(|it| it.id == id).expect(id);
-        if let Ok(ControlChange::Inputs(inputs)) = self.session.control_change(&control, value) {
+        let control =
+            playground::controls_of(&self.session).into_iter().find(|it| it.id == id).expect(id);
+        if let Ok(ControlChange::Inputs(inputs)) =
+            playground::control_change(&self.session, &control, value)
+        {
             return self.apply(Command::InterveneAll(inputs));
         }
-        self.session = open(&self.session.with_setting(&control.row, value).expect(id));
+        self.session = open(&settings::with_setting(&self.session, &control.row, value).expect(id));
         self
     }
 
     /// Delivers the newest message in the inbox of the node with this number.
     fn deliver(&mut self, node: usize) -> &mut Self {
-        let message = self.session.inboxes().swap_remove(node - 1).messages.pop();
+        let message = playground::inboxes_of(&self.session).swap_remove(node - 1).messages.pop();
         self.act(message.and_then(|message| message.deliver).expect("a message waits"))
     }
 
@@ -68,12 +71,13 @@ impl Reader {
     }
 
     pub(super) fn texts(&self) -> Vec<String> {
-        self.session.journal().into_iter().map(|line| line.text).collect()
+        playground::journal_of(&self.session).into_iter().map(|line| line.text).collect()
     }
 
     #[track_caller]
     pub(super) fn line(&self, part: &str) -> JournalLine {
-        let line = self.session.journal().into_iter().find(|line| line.text.contains(part));
+        let line =
+            playground::journal_of(&self.session).into_iter().find(|line| line.text.contains(part));
         line.unwrap_or_else(|| panic!("{part}: {:#?}", self.texts()))
     }
 
@@ -128,7 +132,9 @@ fn a_lost_write_is_named_a_minute_later_and_leads_back_to_its_rule() {
     assert_eq!(reader.texts(), before);
     let explanation = reader.session.explanation().expect("the line is explained");
     assert_eq!(explanation.events[0], lost.event);
-    assert!(reader.session.algorithm(&explanation).is_some_and(|it| it.applied.is_some()));
+    assert!(
+        why::algorithm_of(&reader.session, &explanation).is_some_and(|it| it.applied.is_some())
+    );
 }
 
 #[test]
@@ -140,7 +146,7 @@ fn a_write_that_is_said_to_be_deleted_was_in_that_log() {
         let mut session = open(&scenario);
         go_to(&mut session, until);
         let played = HeadlessRun::of(&scenario, until).expect("it runs");
-        for line in session.journal() {
+        for line in playground::journal_of(&session) {
             let Some((_, write)) = line.text.split_once("deletes the write ") else { continue };
             let (run, write) = (played.run(), write.trim_end_matches('.').replace(" = ", "="));
             let node = run.log().get(line.event).and_then(|it| it.node_id()).expect("a note");
@@ -170,7 +176,7 @@ fn undo_takes_its_lines_back() {
 #[test]
 fn repeats_are_folded_and_old_lines_go() {
     let mut reader = Reader::of("raft");
-    let journal = reader.set("heartbeat_ms", 400).wait(20_000).session.journal();
+    let journal = playground::journal_of(&reader.set("heartbeat_ms", 400).wait(20_000).session);
     let victories = journal.iter().filter(|line| line.text.contains("wins"));
     assert_eq!(victories.count(), 3, "{:#?}", reader.texts());
     assert!(journal.iter().any(|line| line.repeats > 20));
@@ -214,7 +220,7 @@ fn every_move_is_explained_until_a_proposer_adopts_its_rivals_value() {
     reader.deliver(3).reads("Acceptor 1 accepts blue");
     reader.deliver(4).reads("blue is chosen. Acceptor 1 and Acceptor 2 accepted it");
     reader.line("You delivered 4 messages.");
-    let drop = reader.session.inboxes()[4].messages[0].drop.clone();
+    let drop = playground::inboxes_of(&reader.session)[4].messages[0].drop.clone();
     reader.act(drop).reads("The sender is not told");
     reader
         .press("green")
@@ -230,7 +236,7 @@ fn every_move_is_explained_until_a_proposer_adopts_its_rivals_value() {
         .fields;
     let fields: Vec<_> = fields.iter().map(|(node, id, _)| (node.0, *id)).collect();
     assert_eq!(fields, [(3, "accepted-value"), (1, "proposal")]);
-    let fire = reader.session.inboxes()[0].timers[0].fire.clone();
+    let fire = playground::inboxes_of(&reader.session)[0].timers[0].fire.clone();
     reader.act(fire).reads("Proposer A starts ballot 3.");
     reader.line("Proposer A abandons ballot 1 for lack of acceptances.");
 }
@@ -241,7 +247,7 @@ fn many_sites_are_counted_on_each_side() {
     reader.set("nodes", 200).wait(2).act(Input::cut(&[(100..200).map(NodeId).collect()]));
     reader.wait(800).reads("of 100 know on one side, and 0 of 100 on the other.");
     reader.line("You cut 100 nodes off from the others.");
-    assert!(reader.session.journal().iter().any(|line| line.repeats > 50));
+    assert!(playground::journal_of(&reader.session).iter().any(|line| line.repeats > 50));
     assert!(reader.texts().len() <= 12, "{:#?}", reader.texts());
 }
 
@@ -302,7 +308,8 @@ fn a_promise_that_comes_after_the_quorum_is_not_given_as_the_reason_for_an_adopt
     reader.wait(1).act(Input::STEP_BY_STEP).press("blue");
     reader.deliver(3).deliver(4).deliver(1).deliver(1).deliver(3).press("green");
     reader.deliver(3).deliver(4).deliver(5);
-    while let Some(oldest) = reader.session.inboxes().swap_remove(1).messages.first() {
+    while let Some(oldest) = playground::inboxes_of(&reader.session).swap_remove(1).messages.first()
+    {
         reader.act(oldest.deliver.clone().expect("it can be delivered"));
     }
     let adoption = reader.reads("from Acceptor 3.").line("gives up green");
@@ -313,7 +320,8 @@ fn a_promise_that_comes_after_the_quorum_is_not_given_as_the_reason_for_an_adopt
 fn a_crashed_proposer_is_said_to_miss_its_replies() {
     let mut reader = Reader::of("paxos");
     reader.wait(1).press("blue").wait(3).act(Input::Crash { node: N1 }).wait(50);
-    let sentences = reader.session.narration().expect("it is a playground").sentences;
+    let sentences =
+        playground::narration_of(&reader.session).expect("it is a playground").sentences;
     let mut texts = sentences.into_iter().map(|sentence| sentence.text);
     let text = texts.find(|it| it.contains("Replies to a stopped proposer do not arrive"));
     let text = text.expect("it is said");
@@ -343,7 +351,9 @@ fn the_client_of_a_replaced_leader_is_not_left_waiting_without_a_word() {
         [("multipaxos", "client-is-forgotten"), ("primarybackup", "write-is-in-doubt")]
     {
         let mut reader = Reader::of(protocol);
-        let buttons = reader.wait(500).session.narration().expect("it has a playground").buttons;
+        let buttons = playground::narration_of(&reader.wait(500).session)
+            .expect("it has a playground")
+            .buttons;
         let leader = buttons[0].input.node().expect("a write goes to a node");
         reader
             .act(Input::cut(&[vec![leader]]))
@@ -351,7 +361,8 @@ fn the_client_of_a_replaced_leader_is_not_left_waiting_without_a_word() {
             .wait(2_000)
             .act(Input::Heal)
             .wait(1_000);
-        let sentences = reader.session.narration().expect("it has a playground").sentences;
+        let sentences =
+            playground::narration_of(&reader.session).expect("it has a playground").sentences;
         assert!(sentences.iter().any(|it| it.id == id && it.nodes == [leader]), "{sentences:#?}");
     }
 }

@@ -2,12 +2,12 @@
 
 use super::{check_each, file_of};
 use faultline_lab::playground::{KnobOffer, knobs_at};
-use faultline_lab::{NodeId, Session};
+use faultline_lab::{NodeId, Session, settings};
 
 fn after(session: &Session, offer: &KnobOffer) -> Session {
-    let rows = session.knob_settings().concat();
+    let rows = settings::knob_settings(session).concat();
     let row = rows.iter().find(|row| row.setting == offer.setting).expect("it is a knob");
-    let scenario = session.with_setting(row, offer.value).expect("the value is allowed");
+    let scenario = settings::with_setting(session, row, offer.value).expect("the value is allowed");
     Session::open(scenario).expect("the scenario is valid")
 }
 

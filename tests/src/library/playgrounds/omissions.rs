@@ -7,7 +7,7 @@ use crate::library::pictures::go_to;
 use crate::support::random_commands::open;
 use faultline_kernel::playground::{Claim, Sentence};
 use faultline_kernel::{NodeId, Span, Time};
-use faultline_lab::{Command, HeadlessRun, Input, Scenario, ScheduledInput, Session};
+use faultline_lab::{Command, HeadlessRun, Input, Scenario, ScheduledInput, Session, playground};
 use faultline_sim::EventKind;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -35,7 +35,7 @@ fn played(scenario: &Scenario, until: Time) -> HeadlessRun {
 }
 
 fn sentences(run: &HeadlessRun) -> Vec<Sentence> {
-    run.playground().expect("it has one").sentences
+    playground::playground_at_end(run).expect("it has one").sentences
 }
 
 fn nodes_of(start: &Scenario) -> impl Iterator<Item = NodeId> {
@@ -102,7 +102,8 @@ fn lines_with_ids(session: &Session) -> Vec<String> {
         let number = word.strip_prefix(['c', 'n']).is_some_and(|it| it.parse::<u32>().is_ok());
         number && !session.node_names().iter().any(|name| name.split(' ').any(|it| it == word))
     };
-    let mut lines: Vec<String> = session.journal().into_iter().map(|line| line.text).collect();
+    let mut lines: Vec<String> =
+        playground::journal_of(session).into_iter().map(|line| line.text).collect();
     lines.retain(|line| line.split(|it: char| !it.is_alphanumeric()).any(is_foreign_id));
     lines.truncate(1);
     lines
@@ -113,7 +114,7 @@ fn a_journal_calls_nodes_and_clients_only_what_the_picture_calls_them() {
     check_each(|start| {
         let mut session = open(start);
         go_to(&mut session, SETTLED);
-        for button in session.narration().expect("it has a playground").buttons {
+        for button in playground::narration_of(&session).expect("it has a playground").buttons {
             session.apply(Command::Intervene(button.input)).expect("it is offered");
             let until = session.moment().time + Span::millis(200);
             go_to(&mut session, until);

@@ -6,7 +6,7 @@ use crate::library::pictures::go_to;
 use crate::support::random_commands::{apply, open, random_input};
 use faultline_kernel::{KeyedRng, RngPurpose, Time};
 use faultline_lab::playground::other_actions::without_action;
-use faultline_lab::{Command, HeadlessRun, Input, Scenario, Session};
+use faultline_lab::{Command, HeadlessRun, Input, Scenario, Session, playground, settings};
 use faultline_sim::EventKind;
 
 /// By day there are fewer runs of each protocol.
@@ -20,12 +20,13 @@ fn random_run(start: &Scenario, number: u64) -> (Session, Vec<(Time, u32, Input)
         let mut rng = KeyedRng::new(start.seed, RngPurpose::Chaos, &[number, step]);
         // An odd number of microseconds is never the time of a timer.
         go_to(&mut session, Time(1 + step * 60_014 + 2 * rng.below(25_000) + 9_000));
-        let button = session.narration().and_then(|it| it.buttons.into_iter().next());
+        let button =
+            playground::narration_of(&session).and_then(|it| it.buttons.into_iter().next());
         let button = button.filter(|it| !it.starts_afresh && rng.chance(300_000));
         let input = button.map_or_else(|| random_input(&session, &mut rng), |it| it.input);
-        let (moment, count) = (session.moment(), session.intervention_count());
+        let (moment, count) = (session.moment(), settings::intervention_count(&session));
         apply(&mut session, Command::Intervene(input.clone()));
-        if session.intervention_count() > count {
+        if settings::intervention_count(&session) > count {
             actions.push((moment.time, moment.events, input));
         }
     }
@@ -44,7 +45,7 @@ fn events(scenario: &Scenario, end: Time) -> Vec<(Time, EventKind, u8, u32)> {
 
 fn problems(start: &Scenario, number: u64) -> Vec<String> {
     let (session, actions) = random_run(start, number);
-    let (end, journal) = (session.end().time, session.journal());
+    let (end, journal) = (session.end().time, playground::journal_of(&session));
     let mut problems = Vec::new();
     let mut since = 0;
     for line in journal.iter().filter(|line| line.is_action()) {

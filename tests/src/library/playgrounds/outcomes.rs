@@ -3,8 +3,8 @@
 use super::journal::Reader;
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
-use faultline_lab::playground::SentenceRow;
-use faultline_lab::{Input, Scenario};
+use faultline_lab::playground::{self, SentenceRow};
+use faultline_lab::{Input, Scenario, settings};
 
 const N1: NodeId = NodeId(0);
 const N2: NodeId = NodeId(1);
@@ -22,16 +22,20 @@ impl Reader {
 
     #[track_caller]
     fn has(&mut self, id: &str) -> &mut Self {
-        let mut sentences = self.session.journal().into_iter().filter_map(|line| line.sentence);
+        let mut sentences =
+            playground::journal_of(&self.session).into_iter().filter_map(|line| line.sentence);
         assert!(sentences.any(|sentence| sentence.id == id), "{:#?}", self.texts());
         self
     }
 
     fn take_remedy(&mut self, label: &str) -> &mut Self {
         let sentence = self.situation();
-        let remedy = self.session.remedy(&sentence).expect(&sentence.text);
+        let remedy = playground::remedy_for(&self.session, &sentence).expect(&sentence.text);
         assert_eq!(remedy.label, label);
-        self.replay(self.session.with_setting(&remedy.row, remedy.value).expect("it is offered"))
+        self.replay(
+            settings::with_setting(&self.session, &remedy.row, remedy.value)
+                .expect("it is offered"),
+        )
     }
 
     fn hint(&mut self, goal: &str) -> String {
@@ -78,9 +82,11 @@ fn the_result_of_a_request_is_told_despite_an_older_fault() {
 fn a_restarted_coordinator_is_said_to_have_kept_its_decision() {
     let mut reader = Reader::of("commit");
     reader.wait(300);
-    let work = reader.session.narration().expect("it has a playground").buttons.remove(0);
+    let work =
+        playground::narration_of(&reader.session).expect("it has a playground").buttons.remove(0);
     let commits = |reader: &Reader| {
-        let sentences = reader.session.journal().into_iter().filter_map(|line| line.sentence);
+        let sentences =
+            playground::journal_of(&reader.session).into_iter().filter_map(|line| line.sentence);
         sentences.filter(|it| it.id == "commits" && it.nodes == [N1]).count()
     };
     let before = commits(reader.act(work.input));
@@ -124,7 +130,7 @@ fn one_liar_is_outvoted_and_two_are_too_many() {
     reader.press("read").wait(100).reads("Client accepts the result");
     reader.line("sends Client a wrong value.");
     assert!(reader.texts().iter().all(|line| !line.contains("A client")));
-    let mut two = reader.session.scenario_as_opened();
+    let mut two = reader.session.opened_scenario().clone();
     two.config.extend([("second_traitor".to_owned(), 4), ("too_many_traitors".to_owned(), 1)]);
     reader.replay(two).wait(100).reads("but 4 replicas tolerate only 1.");
     for _ in 0..13 {
@@ -143,7 +149,7 @@ fn a_merge_is_recorded_and_the_situation_says_that_the_copies_agree() {
     assert!(reader.texts().iter().all(|line| !line.contains("done at")));
     assert_eq!(
         *reader.follower.follow(&mut reader.session).expect("it has one").journal,
-        reader.session.journal()
+        playground::journal_of(&reader.session)
     );
 }
 
@@ -157,7 +163,8 @@ fn a_payment_that_was_undone_is_recorded() {
 fn a_slow_server_is_relieved_by_the_offered_policy() {
     let mut reader = Reader::of("balancer");
     let has_long_queue = |reader: &Reader| {
-        reader.session.narration().is_some_and(|it| it.reached_now.contains(&"overload"))
+        playground::narration_of(&reader.session)
+            .is_some_and(|it| it.reached_now.contains(&"overload"))
     };
     assert!(has_long_queue(reader.set("slow", 8).wait(2_000).reads("Requests are queuing")));
     assert!(!has_long_queue(reader.take_remedy("Try “fewest requests”").wait(2_000)));

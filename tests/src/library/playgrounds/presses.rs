@@ -4,7 +4,7 @@ use super::check_each;
 use crate::library::pictures::go_to;
 use crate::support::random_commands::open;
 use faultline_kernel::Time;
-use faultline_lab::playground::{ControlChange, Follower, explain_change, start_scene};
+use faultline_lab::playground::{self, ControlChange, Follower, explain_change, start_scene};
 use faultline_lab::{Command, Input, NodeId, Session, library_scenario};
 
 fn started(protocol: &str) -> Session {
@@ -35,7 +35,9 @@ fn is_answered(session: &mut Session, input: &Input) -> bool {
 fn a_button_is_answered_even_if_its_node_is_busy_cut_off_paused_or_down() {
     check_each(|start| {
         let mut problems = Vec::new();
-        for button in started(&start.protocol).narration().expect("it is told").buttons {
+        for button in
+            playground::narration_of(&started(&start.protocol)).expect("it is told").buttons
+        {
             // The graph itself shows a crash and a restart.
             let (Input::Request { node, .. } | Input::Fire { node, .. }) = button.input else {
                 continue;
@@ -59,11 +61,11 @@ fn a_button_is_answered_even_if_its_node_is_busy_cut_off_paused_or_down() {
 fn a_slider_that_is_moved_to_either_end_says_what_has_changed_or_why_nothing_has() {
     check_each(|start| {
         let mut problems = Vec::new();
-        for control in started(&start.protocol).controls() {
+        for control in playground::controls_of(&started(&start.protocol)) {
             let ends = [control.row.min, control.row.max];
             for value in ends.into_iter().filter(|end| *end != control.row.value) {
                 let mut session = started(&start.protocol);
-                match session.control_change(&control, value) {
+                match playground::control_change(&session, &control, value) {
                     Ok(ControlChange::Scenario(scenario)) => session = open(&scenario),
                     Ok(ControlChange::Inputs(inputs)) => {
                         session.apply(Command::InterveneAll(inputs)).expect("they are possible");
@@ -99,6 +101,6 @@ fn a_late_message_that_the_reader_delivers_is_answered_with_its_effect() {
     act(&mut session, Command::RunTo(Time(800_000)));
     let answer = act(&mut session, Command::Intervene(Input::Deliver { message }));
     // The refusal is a decision, so the journal has it, and no other answer is needed.
-    let last = session.journal().pop().expect("it has lines");
+    let last = playground::journal_of(&session).pop().expect("it has lines");
     assert!(answer.is_none() && last.reason.contains("promised"), "{answer:?} {last:?}");
 }

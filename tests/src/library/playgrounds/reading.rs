@@ -4,7 +4,7 @@ use crate::library::pictures::{STAGES, go_to, texts};
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
 use faultline_lab::picture::{Shape, Subject};
-use faultline_lab::playground::{Follower, SCENE, SentenceRow};
+use faultline_lab::playground::{self, Follower, SCENE, SentenceRow};
 use faultline_lab::{Command, Input, Session, library_scenario};
 
 const FRAME_MS: f64 = 50.0;
@@ -70,7 +70,7 @@ fn the_words_in_the_picture_stand_still_while_messages_pass() {
     let mut session = raft_after(Input::Pause { node: LEADER });
     let mut places = Vec::new();
     for _ in 0..12 {
-        session.point_at_narration();
+        playground::point_at_narration(&mut session);
         let marks = session.picture(STAGES[0]).marks.into_iter();
         let mut shapes = marks.filter(|it| it.subject == Subject::Pointer).flat_map(|it| it.shapes);
         places.push(shapes.find(|shape| matches!(shape, Shape::Text(..))).expect("it has words"));
@@ -120,7 +120,7 @@ fn a_fault_is_explained_before_the_work_that_preceded_it() {
     let crash = Input::Crash { node: NodeId(1) };
     let mut session = playing_after("chain", Time(30_000), crash);
     go_to(&mut session, Time(70_000));
-    let narration = session.narration().expect("it has a playground");
+    let narration = playground::narration_of(&session).expect("it has a playground");
     assert!(narration.sentences[0].text.contains("n2"), "{}", narration.text());
 }
 
@@ -129,7 +129,7 @@ fn a_fault_is_explained_before_the_work_that_preceded_it() {
 fn a_cut_is_explained_before_the_protocol_notices_it() {
     let cut = Input::cut(&[vec![NodeId(3)]]);
     let session = playing_after("election", Time(10_000), cut);
-    let narration = session.narration().expect("it has a playground");
+    let narration = playground::narration_of(&session).expect("it has a playground");
     assert!(narration.sentences.iter().any(|it| it.id == "cut-loses-messages"), "{narration:?}");
 }
 
@@ -137,10 +137,10 @@ fn a_cut_is_explained_before_the_protocol_notices_it() {
 #[cfg(not(feature = "selection"))]
 fn an_idle_system_asks_for_a_request_and_then_names_it() {
     let mut session = raft_after(Input::Crash { node: NodeId(2) });
-    let idle = session.narration().expect("it has a playground");
+    let idle = playground::narration_of(&session).expect("it has a playground");
     assert!(idle.needs_request && idle.request.is_none());
     session.apply(Command::Intervene(idle.buttons[0].input.clone())).expect("it is offered");
-    let busy = session.narration().expect("it has a playground");
+    let busy = playground::narration_of(&session).expect("it has a playground");
     assert!(!busy.needs_request && busy.request.is_some_and(|it| it.text.contains("write x")));
 }
 
@@ -151,10 +151,12 @@ fn a_request_that_a_busy_node_refused_is_in_the_journal() {
         let scenario = library_scenario(protocol, SCENE).expect("it is in the library");
         let mut session = open(&scenario);
         go_to(&mut session, Time(14_000));
-        let button = session.narration().expect("it has a playground").buttons.remove(0);
+        let button =
+            playground::narration_of(&session).expect("it has a playground").buttons.remove(0);
         session.apply(Command::Intervene(button.input)).expect("it is offered");
         go_to(&mut session, Time(200_000));
-        let text: String = session.journal().into_iter().map(|line| line.text).collect();
+        let text: String =
+            playground::journal_of(&session).into_iter().map(|line| line.text).collect();
         assert!(text.contains("busy"), "{protocol}: {text}");
     }
 }
@@ -164,7 +166,7 @@ fn a_request_that_a_busy_node_refused_is_in_the_journal() {
 fn a_system_whose_requests_are_no_work_asks_for_none() {
     let crash = Input::Crash { node: NodeId(2) };
     let session = playing_after("swim", Time(100_000), crash);
-    let narration = session.narration().expect("it has a playground");
+    let narration = playground::narration_of(&session).expect("it has a playground");
     assert!(narration.buttons.iter().any(|it| it.id == "leave") && !narration.needs_request);
 }
 
@@ -177,7 +179,7 @@ fn of_two_crashed_nodes_the_view_follows_the_one_that_the_sentence_is_about() {
     go_to(&mut session, Time(468_000));
     session.apply(Command::Intervene(Input::Crash { node })).expect("it is possible");
     go_to(&mut session, Time(1_046_000));
-    let narration = session.point_at_narration().expect("it has a playground");
+    let narration = playground::point_at_narration(&mut session).expect("it has a playground");
     assert_eq!(narration.sentences[0].nodes, [node], "{}", narration.text());
     let picture = session.picture(STAGES[0]);
     let on_lanes = texts(&picture, |it| matches!(it, Subject::InFigure(_)));

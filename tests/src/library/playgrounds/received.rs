@@ -10,7 +10,7 @@ use faultline_lab::playground::gist::{gist, with_title};
 use faultline_lab::playground::other_actions::{
     has_dropped_actions, with_dropped_actions, without_action,
 };
-use faultline_lab::playground::{Follower, SCENE, buttons_at};
+use faultline_lab::playground::{self, Follower, SCENE, buttons_at};
 use faultline_lab::{Command, Input, Scenario, Session, library_scenario, link, received};
 
 const N1: NodeId = NodeId(0);
@@ -32,11 +32,15 @@ fn receive(run: &Scenario) -> Session {
 }
 
 fn journal(session: &Session) -> String {
-    Vec::from_iter(session.journal().into_iter().map(|line| line.text)).join(" ")
+    Vec::from_iter(playground::journal_of(session).into_iter().map(|line| line.text)).join(" ")
 }
 
 fn event_of(session: &Session, words: &str) -> u32 {
-    session.journal().iter().find(|line| line.text.contains(words)).expect("it is there").event
+    playground::journal_of(session)
+        .iter()
+        .find(|line| line.text.contains(words))
+        .expect("it is there")
+        .event
 }
 
 #[test]
@@ -77,7 +81,7 @@ fn actions_that_are_played_back_each_get_a_subtitle() {
         subtitles.extend(follower.follow(&mut session).and_then(|it| Some(it.explanation?.text)));
         session.tick(50.0);
     }
-    for line in session.journal().iter().filter(|line| line.is_action()) {
+    for line in playground::journal_of(&session).iter().filter(|line| line.is_action()) {
         let seconds = subtitles.iter().filter(|it| **it == line.text).count() as f64 * 0.05;
         assert!(seconds >= 0.2 * line.text.split(' ').count() as f64, "{}: {seconds}", line.text);
     }
@@ -101,7 +105,11 @@ fn without_its_partition_a_write_is_committed_and_the_idle_repair_is_named() {
 fn actions_that_a_branch_has_dropped_can_be_kept() {
     let mut session = lost_write();
     assert!(!has_dropped_actions(&session));
-    let moment = session.journal().iter().find(|line| line.is_action()).expect("it is cut").moment;
+    let moment = playground::journal_of(&session)
+        .iter()
+        .find(|line| line.is_action())
+        .expect("it is cut")
+        .moment;
     apply(&mut session, Command::Seek(moment));
     act(&mut session, Input::Crash { node: NodeId(4) }, 0);
     assert!(has_dropped_actions(&session) && !journal(&session).contains("heal"));
@@ -168,7 +176,9 @@ fn the_film_of_a_crash_begins_with_it_and_gives_the_reason_for_the_election() {
         length(&film[..film.iter().position(|frame| frame.0.contains(words)).expect(words)])
     };
     assert!((1_000..2_000).contains(&until("n1 crashes")), "{}", until("n1 crashes"));
-    let election = session.journal().into_iter().rfind(|it| it.text.contains("starts an election"));
+    let election = playground::journal_of(&session)
+        .into_iter()
+        .rfind(|it| it.text.contains("starts an election"));
     let election = election.expect("there was one");
     assert!(until(&election.reason[..20]) < until("wins the election for term 2"));
     assert!(length(&film) < 25_000, "{}", length(&film));

@@ -6,7 +6,7 @@ use crate::support::random_commands;
 use crate::support::random_commands::{apply, open};
 use faultline_kernel::{NodeId, Span};
 use faultline_lab::picture::{Picture, Rect, Shape, Subject};
-use faultline_lab::playground::SentenceRow;
+use faultline_lab::playground::{self, SentenceRow};
 use faultline_lab::{Command, HeadlessRun, Input, Session};
 use faultline_sim::EventKind;
 
@@ -23,12 +23,13 @@ fn act(session: &mut Session, input: Input) {
 /// Lets time pass, and returns what the reader then sees.
 fn after(session: &mut Session, milliseconds: u64) -> (SentenceRow, Picture) {
     go_to(session, session.moment().time + Span::millis(milliseconds));
-    let sentence = session.point_at_narration().and_then(|narration| narration.explanation);
+    let sentence =
+        playground::point_at_narration(session).and_then(|narration| narration.explanation);
     (sentence.expect("every moment is explained"), session.picture(STAGES[0]))
 }
 
 fn press_first_button(session: &mut Session) {
-    let button = session.narration().expect("it has a playground").buttons.remove(0);
+    let button = playground::narration_of(session).expect("it has a playground").buttons.remove(0);
     act(session, button.input);
 }
 
@@ -77,14 +78,15 @@ fn a_follower_that_missed_a_write_is_said_to_catch_up() {
             assert_ne!(after(&mut session, away_ms).0.id, "caught-up");
             act(&mut session, repair);
             after(&mut session, 1_000);
-            let mut told = session.journal().into_iter().filter_map(|line| line.sentence);
+            let mut told =
+                playground::journal_of(&session).into_iter().filter_map(|line| line.sentence);
             let news = told.find(|sentence| sentence.id == "caught-up");
             assert_eq!(news.map(|it| it.nodes), Some(vec![FOLLOWER]), "{fault:?}, {away_ms}");
             let log = session.scene().nodes[FOLLOWER.index()].strip.clone();
             assert!(log.iter().any(|entry| entry.text.as_str() == "x=1"));
             press_first_button(&mut session);
             assert_ne!(after(&mut session, 500).0.id, "caught-up");
-            let lines = session.journal().into_iter().map(|line| line.text);
+            let lines = playground::journal_of(&session).into_iter().map(|line| line.text);
             assert_eq!(
                 Vec::from_iter(lines.filter(|it| it.contains("catches"))),
                 ["n3 catches up."]
@@ -105,7 +107,8 @@ fn a_restart_is_no_news_about_a_follower_that_was_never_away() {
             press_first_button(&mut session);
         }
         after(&mut session, milliseconds);
-        let lines = Vec::from_iter(session.journal().into_iter().map(|line| line.text));
+        let lines =
+            Vec::from_iter(playground::journal_of(&session).into_iter().map(|line| line.text));
         let committed = lines.iter().rev().find_map(|it| it.split_once("commits your write x = "));
         let entry = committed.map(|(_, value)| format!("x={}", value.trim_end_matches('.')));
         let nodes = session.scene().nodes;
@@ -117,7 +120,7 @@ fn a_restart_is_no_news_about_a_follower_that_was_never_away() {
         lagging += usize::from(lacking.count() > 1);
         act(&mut session, Input::Restart { node: FOLLOWER });
         after(&mut session, 300);
-        let lines = session.journal().into_iter().map(|line| line.text);
+        let lines = playground::journal_of(&session).into_iter().map(|line| line.text);
         let told = Vec::from_iter(lines.filter(|it| it.contains("catches")));
         assert_eq!(told, ["n3 catches up."], "after {milliseconds} ms");
     }

@@ -6,7 +6,7 @@ use crate::support::in_language::in_language;
 use crate::support::random_commands::{apply, open, random_session, sandbox};
 use faultline_kernel::{NodeId, Span, Time};
 use faultline_lab::drawing::{StoryDrawing, StoryOptions, StoryViewKind, Theme};
-use faultline_lab::playground::JournalIcon;
+use faultline_lab::playground::{self, JournalIcon};
 use faultline_lab::retelling::{RETOLD_STEPS_MAX, retold};
 use faultline_lab::{Command, Input, Scenario, Session, StoryPhase};
 
@@ -34,7 +34,8 @@ fn usual_session(protocol: &str) -> Session {
     let (mut session, node) = (open(&sandbox(protocol)), NodeId(1));
     wait(&mut session, 300);
     for fault in [Input::Crash { node }, Input::Restart { node }] {
-        let button = session.narration().expect("it has a playground").buttons.remove(0);
+        let button =
+            playground::narration_of(&session).expect("it has a playground").buttons.remove(0);
         act(&mut session, button.input, 300);
         act(&mut session, fault, 300);
     }
@@ -50,7 +51,7 @@ fn problems(session: &mut Session) -> Vec<String> {
     let own = text.split('.').filter(|sentence| !sentence.contains(" answers: "));
     let mut words = own.flat_map(|it| it.split(|letter: char| !letter.is_alphabetic()));
     let is_personal = words.any(|word| ["You", "you", "your"].contains(&word));
-    let mut violations = session.journal();
+    let mut violations = playground::journal_of(session);
     violations.retain(|line| line.icon == JournalIcon::Violation);
     let is_translated = ["es", "zh-Hans"].iter().all(|tag| {
         let other = in_language(tag, || retold(session)).expect("it can be told");

@@ -9,7 +9,7 @@ use faultline_kernel::{NodeId, Time};
 use faultline_lab::drawing::{StoryViewKind, Theme};
 use faultline_lab::film::{FRAME_MS, Film, FilmPart, FilmProgress};
 use faultline_lab::handout::Handout;
-use faultline_lab::playground::buttons_at;
+use faultline_lab::playground::{self, buttons_at};
 use faultline_lab::retelling::{RETOLD_STEPS_MAX, retold, retold_scenario};
 use faultline_lab::{Input, Party, Scenario, ScheduledInput, Session, link, script};
 
@@ -86,7 +86,10 @@ fn moves_by_hand_are_told_as_deliveries() {
     for proposer in [0, 1] {
         ask(&mut session, proposer, 0);
         let next = |session: &Session| {
-            session.inboxes().into_iter().flat_map(|it| it.messages).find_map(|it| it.deliver)
+            playground::inboxes_of(session)
+                .into_iter()
+                .flat_map(|it| it.messages)
+                .find_map(|it| it.deliver)
         };
         while let Some(delivery) = next(&session) {
             act(&mut session, delivery, 0);
@@ -125,7 +128,7 @@ fn a_violation_is_told_among_many_actions() {
     }
     (0..5).for_each(|node| act(&mut session, Input::Restart { node: NodeId(node) }, 1));
     (0..20).for_each(|_| ask(&mut session, 0, 100));
-    let mut violations = session.journal();
+    let mut violations = playground::journal_of(&session);
     violations.retain(|line| line.icon == faultline_lab::playground::JournalIcon::Violation);
     assert!(!violations.is_empty());
     tells(&session, &Vec::from_iter(violations.iter().map(|line| line.text.as_str())));
@@ -137,7 +140,9 @@ fn healing_one_of_two_walls_is_no_split() {
     act(&mut session, cut(&[&[0], &[1], &[2, 3, 4]]), 10);
     act(&mut session, cut(&[&[0, 1], &[2, 3, 4]]), 10);
     tells(&session, &["has 3 parts", "reconnects n1 with n2"]);
-    let event = session.narration().and_then(|mut it| it.faults.pop()).expect("it is listed");
+    let event = playground::narration_of(&session)
+        .and_then(|mut it| it.faults.pop())
+        .expect("it is listed");
     assert_eq!(event.text, "A part of the network heals: n1 and n2 are on the same side again.");
 }
 

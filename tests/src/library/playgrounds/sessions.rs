@@ -6,8 +6,8 @@ use crate::library::pictures::{STAGES, go_to, shape_flaws, text_flaws};
 use crate::library::receipts::{grade, receipt};
 use faultline_kernel::{Span, Time};
 use faultline_lab::course::{Course, Item, Progress};
-use faultline_lab::playground::{Follower, Narration, SentenceRow, goals_of};
-use faultline_lab::{Command, Scenario, ScheduledInput, Session};
+use faultline_lab::playground::{self, Follower, Narration, SentenceRow, goals_of};
+use faultline_lab::{Command, Scenario, ScheduledInput, Session, settings};
 use serde::Deserialize;
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -30,19 +30,20 @@ fn open(scenario: Scenario) -> Result<Session, String> {
 }
 
 fn narration(session: &Session) -> Narration {
-    session.narration().expect("the protocol has a playground")
+    playground::narration_of(session).expect("the protocol has a playground")
 }
 
 fn told(session: &Session) -> String {
     let sentences = narration(session).sentences.into_iter();
     let sentences: String = sentences.map(|it| format!(" [{}] {}", it.id, it.text)).collect();
-    let lines = session.journal().into_iter().filter_map(|line| Some(line.sentence?.id));
+    let lines =
+        playground::journal_of(session).into_iter().filter_map(|line| Some(line.sentence?.id));
     format!("at {} s:{sentences} after {:?}", session.moment().time, Vec::from_iter(lines))
 }
 
 /// The sentence about the situation or the latest line of the journal that has this id.
 pub(super) fn said(session: &Session, id: &str) -> Option<SentenceRow> {
-    let lines = session.journal().into_iter().rev().filter_map(|line| line.sentence);
+    let lines = playground::journal_of(session).into_iter().rev().filter_map(|line| line.sentence);
     narration(session).sentences.into_iter().chain(lines).find(|sentence| sentence.id == id)
 }
 
@@ -83,10 +84,12 @@ pub(super) fn begin(start: &Scenario, script: &Script) -> Result<Session, String
     let mut session = open(start.clone())?;
     let mut unset = script.set.clone();
     while !unset.is_empty() {
-        let mut controls = session.controls().into_iter();
+        let mut controls = playground::controls_of(&session).into_iter();
         let next = controls.find_map(|control| Some((unset.remove(control.id)?, control.row)));
         let (value, row) = next.ok_or_else(|| format!("no controls for {unset:?}"))?;
-        session = open(session.with_setting(&row, value).map_err(|error| error.to_string())?)?;
+        session = open(
+            settings::with_setting(&session, &row, value).map_err(|error| error.to_string())?,
+        )?;
     }
     Ok(session)
 }
@@ -98,7 +101,9 @@ fn play(start: &Scenario, script: &Script, auditor: &mut Auditor) -> Result<(), 
         times.push(session.moment().time);
     }
     auditor.check_run("a session", &session.scenario(), times);
-    let journal = session.point_at_narration().expect("the protocol has a playground").journal;
+    let journal = playground::point_at_narration(&mut session)
+        .expect("the protocol has a playground")
+        .journal;
     if journal.is_empty() && session.can_undo() {
         return Err("the journal is empty".to_owned());
     }
@@ -147,7 +152,7 @@ fn a_reader_can_reach_every_goal_and_is_told_what_happens() {
 fn a_start_is_alive_within_three_seconds_and_reaches_no_goal_by_itself() {
     check_each(|start| {
         let mut session = open(start.clone()).expect("the start is sound");
-        let (controls, first) = (session.controls(), narration(&session));
+        let (controls, first) = (playground::controls_of(&session), narration(&session));
         session.apply(Command::Play).expect("it can play");
         let mut follower = Follower::default();
         let is_alive = (0..60).any(|_| {

@@ -3,8 +3,8 @@
 use super::check_each;
 use crate::library::pictures::go_to;
 use faultline_kernel::{NodeId, Time};
-use faultline_lab::settings::{Setting, SettingRow};
-use faultline_lab::{Command, Input, RoleShape, Scenario, Session};
+use faultline_lab::settings::{self, Setting, SettingRow};
+use faultline_lab::{Command, Input, RoleShape, Scenario, Session, playground};
 
 /// Of a longer slider, so many values are tried at even distances.
 const VALUES_MAX: u64 = 200;
@@ -20,12 +20,12 @@ fn plain(protocol: &str) -> Session {
 }
 
 fn knob(session: &Session, id: &'static str) -> SettingRow {
-    let mut rows = session.knob_settings().into_iter().flatten();
-    session.with_real_value(rows.find(|row| row.setting == Setting::Knob(id)).expect(id))
+    let mut rows = settings::knob_settings(session).into_iter().flatten();
+    settings::with_real_value(session, rows.find(|row| row.setting == Setting::Knob(id)).expect(id))
 }
 
 fn set(session: &Session, id: &'static str, value: u64) -> Session {
-    open(session.with_setting(&knob(session, id), value).expect(id))
+    open(settings::with_setting(session, &knob(session, id), value).expect(id))
 }
 
 /// For each control, the first value that is refused.
@@ -33,11 +33,14 @@ fn refusals(session: &Session) -> Vec<String> {
     let refusal = |row: SettingRow| {
         let step = usize::try_from((row.max - row.min) / VALUES_MAX + 1).expect("it is small");
         (row.min..row.max).step_by(step).chain([row.max]).find_map(|value| {
-            let error = session.with_setting(&row, value).err()?;
+            let error = settings::with_setting(session, &row, value).err()?;
             Some(format!("{} = {value} with {:?}: {error}", row.name, session.scenario().config))
         })
     };
-    session.controls().into_iter().filter_map(|control| refusal(control.row)).collect()
+    playground::controls_of(session)
+        .into_iter()
+        .filter_map(|control| refusal(control.row))
+        .collect()
 }
 
 #[test]
@@ -45,13 +48,15 @@ fn no_value_of_a_control_is_refused_even_with_another_control_at_one_of_its_ends
     check_each(|start| {
         let session = open(start.clone());
         let mut problems = refusals(&session);
-        for control in session.controls() {
+        for control in playground::controls_of(&session) {
             for end in [control.row.min, control.row.max] {
-                let Ok(changed) = session.with_setting(&control.row, end).map(open) else {
+                let Ok(changed) = settings::with_setting(&session, &control.row, end).map(open)
+                else {
                     continue;
                 };
                 problems.extend(refusals(&changed));
-                let shown = changed.controls().into_iter().find(|it| it.id == control.id);
+                let shown =
+                    playground::controls_of(&changed).into_iter().find(|it| it.id == control.id);
                 if shown.map(|it| it.row.value) != Some(end) {
                     problems.push(format!("{} does not stay at {end}", control.id));
                 }
@@ -73,7 +78,7 @@ fn a_rule_is_broken_for_as_long_as_the_quorums_need_that() {
     assert_eq!(values(&five), [5, 3, 3, 0]);
     let may_miss = set(&five, "read_quorum", 2);
     assert_eq!(values(&may_miss), [5, 2, 3, 1]);
-    assert!(may_miss.caution().is_some() && five.caution().is_none());
+    assert!(playground::caution_of(&may_miss).is_some() && playground::caution_of(&five).is_none());
     assert_eq!(values(&set(&may_miss, "read_quorum", 1)), [5, 1, 3, 1]);
     assert_eq!(values(&set(&may_miss, "write_quorum", 4)), [5, 2, 4, 0]);
     assert_eq!(values(&set(&may_miss, "quorums_may_miss", 0)), [5, 3, 3, 0]);
@@ -136,9 +141,10 @@ fn the_refusal_of_a_follower_is_the_latest_event() {
 fn each_setting_has_a_short_name_of_its_own() {
     check_each(|start| {
         let session = open(start.clone());
-        let [knobs, _] = session.knob_settings();
-        let rows = knobs.into_iter().chain(session.other_settings());
-        let titles: Vec<String> = rows.map(|row| session.setting_title(&row)).collect();
+        let [knobs, _] = settings::knob_settings(&session);
+        let rows = knobs.into_iter().chain(settings::other_settings(&session));
+        let titles: Vec<String> =
+            rows.map(|row| playground::setting_title(&session, &row)).collect();
         let is_shared = |title| titles.iter().filter(|it| *it == title).count() > 1;
         titles.iter().filter(|it| it.chars().count() > 40 || is_shared(*it)).cloned().collect()
     });

@@ -6,7 +6,7 @@ use crate::support::iterations::in_turn;
 use crate::support::random_commands::{apply, open};
 use faultline_kernel::{NodeId, Span};
 use faultline_lab::picture::{Picture, Point, partition};
-use faultline_lab::{Command, Input, Scenario, Session};
+use faultline_lab::{Command, Input, Scenario, Session, playground};
 
 /// A reader who watches the nodes.
 struct Watcher {
@@ -26,7 +26,7 @@ impl Watcher {
         for wait_ms in [0, 30, 700] {
             let until = self.session.moment().time + Span::millis(wait_ms);
             go_to(&mut self.session, until);
-            self.session.point_at_narration();
+            playground::point_at_narration(&mut self.session);
             let (size, members, before) =
                 (self.picture.size, self.nodes(), outlines(&self.picture));
             self.picture = self.session.picture(size);
@@ -44,7 +44,7 @@ impl Watcher {
     }
 
     fn press_all(&mut self) {
-        for button in self.session.narration().expect("it is a playground").buttons {
+        for button in playground::narration_of(&self.session).expect("it is a playground").buttons {
             self.watch(button.id, button.input);
         }
     }
@@ -81,7 +81,7 @@ pub(in crate::library) fn wall_flaws(picture: &Picture) -> Vec<String> {
 
 fn problems_on(start: &Scenario, stage: Point) -> Vec<String> {
     let mut session = open(start);
-    session.point_at_narration();
+    playground::point_at_narration(&mut session);
     let mut reader = Watcher { picture: session.picture(stage), session, problems: Vec::new() };
     let nodes = reader.nodes();
     reader.press_all();

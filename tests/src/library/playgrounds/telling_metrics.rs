@@ -3,7 +3,7 @@
 use super::check_each;
 use faultline_lab::before_and_after::{Values, shown_run, telling_end};
 use faultline_lab::metrics::{measure, telling_metrics};
-use faultline_lab::{Command, Input, Scenario, Session, Span, Time};
+use faultline_lab::{Command, Input, Scenario, Session, Span, Time, playground, settings};
 
 fn apply(session: &mut Session, command: Command) {
     session.apply(command).expect("it is possible");
@@ -19,7 +19,8 @@ fn used(start: &Scenario) -> Session {
         apply(session, Command::RunTo(later));
     };
     wait(&mut session);
-    let buttons = session.narration().expect("it has a playground").buttons.into_iter();
+    let buttons =
+        playground::narration_of(&session).expect("it has a playground").buttons.into_iter();
     for button in buttons.filter(|button| !matches!(button.input, Input::Crash { .. })) {
         apply(&mut session, Command::Intervene(button.input));
         wait(&mut session);
@@ -53,9 +54,10 @@ fn each_telling_metric_has_words_and_a_value_and_a_control_moves_one() {
                 problems.push(format!("{} has no sentence of its own", metric.id));
             }
         }
-        let moves = session.controls().iter().any(|control| {
+        let moves = playground::controls_of(&session).iter().any(|control| {
             let ends = [control.row.min, control.row.max].into_iter();
-            let mut changed = ends.filter_map(|end| session.with_setting(&control.row, end).ok());
+            let mut changed =
+                ends.filter_map(|end| settings::with_setting(&session, &control.row, end).ok());
             changed.any(|changed| values(&changed, until) != before)
         });
         problems.extend((!moves).then(|| "no control moves a telling metric".to_owned()));

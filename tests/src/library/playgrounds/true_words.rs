@@ -1,7 +1,7 @@
 //! Runs in which a line of the journal or a sentence is easily false, early or missing.
 
 use faultline_kernel::Time;
-use faultline_lab::playground::Journal;
+use faultline_lab::playground::{self, Journal};
 use faultline_lab::retelling::retold_scenario;
 use faultline_lab::{HeadlessRun, Scenario, library_scenario, script};
 use serde_json::{Value, json};
@@ -55,7 +55,7 @@ fn said_at_last_input(scenario: &Scenario) -> String {
 fn said_at(scenario: &Scenario, time: Time) -> String {
     let mut run = HeadlessRun::begin(scenario, true).expect("it is sound");
     run.play_until(time);
-    run.narration().expect("it has a playground").text()
+    playground::narration_at_end(&run).expect("it has a playground").text()
 }
 
 #[track_caller]

@@ -9,7 +9,7 @@ use faultline_kernel::illustration::{Argument, Phrase};
 use faultline_kernel::playground::{Claim, Sentence};
 use faultline_kernel::{Span, Time, Value};
 use faultline_lab::chaos::{ExtremeRun, chaos};
-use faultline_lab::{HeadlessRun, Input, Scenario, library, library_scenario};
+use faultline_lab::{HeadlessRun, Input, Scenario, library, library_scenario, playground};
 use std::collections::BTreeMap;
 
 /// How long a run with random faults is, and at how many moments it is looked at.
@@ -48,7 +48,9 @@ impl Auditor {
     }
 
     fn check_moment(&mut self, name: &str, scenario: &Scenario, run: &HeadlessRun) {
-        let (playground, narration) = run.playground().zip(run.narration()).expect("it has one");
+        let (playground, narration) = playground::playground_at_end(run)
+            .zip(playground::narration_at_end(run))
+            .expect("it has one");
         let facts = Facts::of(scenario, run.run());
         let of_sentences = playground.sentences.iter().filter_map(|it| problem_of(it, &facts));
         let mut problems: Vec<(String, String)> = of_sentences.collect();

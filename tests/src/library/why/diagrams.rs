@@ -6,7 +6,7 @@ use crate::support::iterations::IS_FULL;
 use faultline_kernel::Value;
 use faultline_kernel::illustration::PastRequest;
 use faultline_lab::picture::{Explanation, Picture, Point, Rect, Shape, Subject};
-use faultline_lab::why::SequenceDiagram;
+use faultline_lab::why::{self, SequenceDiagram};
 use faultline_lab::{ExchangeRole, NodeId, Scenario, Time, protocols};
 use faultline_sim::EventKind;
 use std::collections::BTreeSet;
@@ -68,7 +68,7 @@ fn check(played: &Played, sizes: &[Point], step: usize, name: &str) {
     for event in played.sample().into_iter().step_by(step) {
         for size in sizes {
             let case = format!("{name}, event {event}, {} px", size.x);
-            let diagram = played.session.sequence_diagram(&about(event), *size);
+            let diagram = why::sequence_diagram(&played.session, &about(event), *size);
             assert!(diagram.events.contains(&event), "{case}: the event is missing");
             assert_eq!(diagram.picture.size.x, size.x, "{case}");
             let marks = &diagram.picture.marks;
@@ -99,7 +99,7 @@ fn every_protocol_has_diagrams_that_fit_a_phone() {
 /// How many nodes have a reply of these kinds in the diagram that arrived before a decision.
 fn repliers(played: &Played, decision: u32, kinds: &[&str]) -> u64 {
     let log = played.run.log();
-    let diagram = played.session.sequence_diagram(&about(decision), SIZES[0]);
+    let diagram = why::sequence_diagram(&played.session, &about(decision), SIZES[0]);
     let earlier = diagram.events.iter().filter(|event| **event < decision);
     let replies = earlier.filter_map(|event| log.get(*event)).filter(|record| {
         record.kind() == EventKind::Deliver
@@ -155,7 +155,8 @@ fn labels(diagram: &SequenceDiagram) -> String {
 #[test]
 fn an_adopted_value_is_traced_to_the_accept_that_brought_it() {
     let played = Played::story("paxos", "adopted-value");
-    let diagram = played.session.sequence_diagram(&about(played.notes("adopts")[0]), SIZES[0]);
+    let diagram =
+        why::sequence_diagram(&played.session, &about(played.notes("adopts")[0]), SIZES[0]);
     let labels = labels(&diagram);
     for label in ["Accept 1: blue", "Prepare 2", "reports 1: blue", "adopts blue"] {
         assert_eq!(labels.matches(label).count(), 1, "{label} in {labels}");
@@ -168,7 +169,7 @@ fn a_deleted_entry_is_traced_to_its_write_behind_the_partition() {
     let deletions = played.notes("overwrites");
     assert_eq!(deletions.len(), 2);
     for event in deletions {
-        let diagram = played.session.sequence_diagram(&about(event), SIZES[0]);
+        let diagram = why::sequence_diagram(&played.session, &about(event), SIZES[0]);
         let labels = labels(&diagram);
         for label in ["Client: write y=2", "partition", "deletes entry"] {
             assert!(labels.contains(label), "{label} in {labels}");
@@ -186,7 +187,7 @@ fn a_waiting_request_shows_the_messages_that_were_blocked() {
     let [_, arguments @ ..] = note.args;
     let mut explanation = Explanation::default();
     explanation.request = Some(PastRequest::new(record.time, NodeId(0), note.kind, arguments));
-    let diagram = played.session.sequence_diagram(&explanation, SIZES[0]);
+    let diagram = why::sequence_diagram(&played.session, &explanation, SIZES[0]);
     let records = diagram.events.iter().filter_map(|event| log.get(*event));
     let missed = records.filter(|it| it.kind() == EventKind::Lost).map(|it| it.other);
     assert_eq!(BTreeSet::from_iter(missed), BTreeSet::from([2, 3, 4]));
@@ -197,7 +198,10 @@ fn a_waiting_request_shows_the_messages_that_were_blocked() {
 #[test]
 fn an_event_that_does_not_exist_has_an_empty_diagram() {
     let session = Played::story("paxos", "adopted-value").session;
-    assert_eq!(session.sequence_diagram(&about(u32::MAX), SIZES[0]), SequenceDiagram::default());
+    assert_eq!(
+        why::sequence_diagram(&session, &about(u32::MAX), SIZES[0]),
+        SequenceDiagram::default()
+    );
 }
 
 #[test]
@@ -216,7 +220,7 @@ fn a_pause_ends_when_damage_restarts_the_node() {
     };
     let pause = events_at_n1(EventKind::Input)[0];
     let later = *events_at_n1(EventKind::Note).last().expect("it takes part in the election");
-    let diagram = played.session.sequence_diagram(&about(later), SIZES[0]);
+    let diagram = why::sequence_diagram(&played.session, &about(later), SIZES[0]);
     assert!(diagram.lanes.contains(&NodeId(0)));
     assert!(!diagram.events.contains(&pause), "the pause was over before the election");
 }

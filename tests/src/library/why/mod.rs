@@ -7,7 +7,9 @@ mod reasons;
 use faultline_lab::chaos::random_scenario;
 use faultline_lab::picture::Explanation;
 use faultline_lab::playground::SCENE;
-use faultline_lab::{Command, HeadlessRun, Scenario, Session, Time, library_scenario, protocols};
+use faultline_lab::{
+    Command, HeadlessRun, Scenario, Session, Time, library_scenario, protocols, why,
+};
 use faultline_sim::EventKind;
 
 const END: Time = Time(2_000_000);
@@ -68,7 +70,7 @@ fn about(event: u32) -> Explanation {
 }
 
 fn with_pseudocode() -> Vec<&'static str> {
-    let has_any = |id: &&str| Session::open(start(id)).expect("it opens").has_algorithm();
+    let has_any = |id: &&str| why::has_algorithm(&Session::open(start(id)).expect("it opens"));
     let ids: Vec<_> = protocols().map(|(about, _)| about.id).filter(has_any).collect();
     assert!(["raft", "paxos", "rumour"].iter().all(|id| ids.contains(id)), "{ids:?}");
     ids

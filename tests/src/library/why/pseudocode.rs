@@ -4,8 +4,8 @@ use super::{Played, about, start, with_pseudocode};
 use crate::parallel::for_each_on_all_cores;
 use faultline_kernel::Importance;
 use faultline_lab::picture::Explanation;
-use faultline_lab::settings::Setting;
-use faultline_lab::{Session, library, protocols};
+use faultline_lab::settings::{self, Setting};
+use faultline_lab::{Session, library, protocols, why};
 use faultline_sim::EventKind;
 use std::collections::BTreeSet;
 use toml::Value;
@@ -91,7 +91,8 @@ fn every_message_knob_and_argument_that_is_named_exists() {
 fn every_line_is_reached_by_some_run() {
     for_each_on_all_cores(&with_pseudocode(), |&protocol| {
         let session = Session::open(start(protocol)).expect("it opens");
-        let algorithm = session.algorithm(&Explanation::default()).expect("it has pseudocode");
+        let algorithm =
+            why::algorithm_of(&session, &Explanation::default()).expect("it has pseudocode");
         assert_eq!(algorithm.applied, None);
         let lines = algorithm.lines;
         let least = if SMALL.contains(&protocol) { 8 } else { 15 };
@@ -108,7 +109,7 @@ fn every_line_is_reached_by_some_run() {
             Played::until(story, end)
         });
         for played in stories.chain((0..40).map(|seed| Played::random(protocol, seed))) {
-            let applied = |event| played.session.algorithm(&about(event))?.applied;
+            let applied = |event| why::algorithm_of(&played.session, &about(event))?.applied;
             for applied in played.sample().into_iter().filter_map(applied) {
                 // A line is reached through the conditions around it.
                 let mut depth = usize::MAX;
@@ -131,7 +132,8 @@ fn every_line_is_reached_by_some_run() {
 fn a_line_has_its_values_and_its_switch_breaks_its_rule() {
     let line_of = |played: &Played, note| {
         let explanation = about(played.notes(note)[0]);
-        let algorithm = played.session.algorithm(&explanation).expect("Paxos has pseudocode");
+        let algorithm =
+            why::algorithm_of(&played.session, &explanation).expect("Paxos has pseudocode");
         let applied = algorithm.applied.expect("the note has a line");
         let line = &algorithm.lines[applied.line];
         (line.id, applied.values, line.switch.clone().expect("the rule can be broken"))
@@ -141,9 +143,10 @@ fn a_line_has_its_values_and_its_switch_breaks_its_rule() {
     assert_eq!((id, switch.is_off), ("adopt", false));
     assert_eq!(values.as_deref(), Some("here: blue, from ballot 1"));
 
-    let [_, rules] = played.session.knob_settings();
+    let [_, rules] = settings::knob_settings(&played.session);
     let row = rules.iter().find(|row| row.setting == Setting::Knob(switch.knob));
-    let broken = played.session.with_setting(row.expect("it is a rule"), 1).expect("it is valid");
+    let broken = settings::with_setting(&played.session, row.expect("it is a rule"), 1)
+        .expect("it is valid");
     let (id, _, switch) = line_of(&Played::until(broken, super::END), "ignores");
     assert_eq!((id, switch.is_off), ("adopt", true));
 }
@@ -152,7 +155,7 @@ fn a_line_has_its_values_and_its_switch_breaks_its_rule() {
 fn a_note_of_an_extension_is_not_given_a_line_of_the_core() {
     let played = Played::story("raft", "snapshot");
     let explanation = about(played.notes("takes-snapshot")[0]);
-    let algorithm = played.session.algorithm(&explanation).expect("Raft has pseudocode");
+    let algorithm = why::algorithm_of(&played.session, &explanation).expect("Raft has pseudocode");
     assert_eq!((algorithm.applied, algorithm.is_extension), (None, true));
 }
 
@@ -167,7 +170,7 @@ fn a_miner_that_is_asked_for_blocks_does_not_apply_the_line_of_the_one_that_asks
         kind == Some("ask-for-blocks")
     };
     let event = (0..played.session.event_count()).find(is_question).expect("a miner asks");
-    let algorithm = played.session.algorithm(&about(event)).expect("it has pseudocode");
+    let algorithm = why::algorithm_of(&played.session, &about(event)).expect("it has pseudocode");
     assert_eq!(algorithm.applied.map(|it| algorithm.lines[it.line].id), Some("serve"));
 }
 
@@ -181,7 +184,8 @@ fn a_message_that_is_sent_marks_no_heading_unless_that_sends_it() {
                 let record = played.run.log().get(event).filter(|it| it.kind() == EventKind::Send);
                 let Some(record) = record else { continue };
                 let message = played.run.about().messages[usize::from(record.subkind())].id;
-                let algorithm = played.session.algorithm(&about(event)).expect("it has one");
+                let algorithm =
+                    why::algorithm_of(&played.session, &about(event)).expect("it has one");
                 let Some(applied) = algorithm.applied else { continue };
                 let line = at(&code, &["lines"])[applied.line];
                 let acts = ids(line, &["sends"]).contains(&message) || line.get("notes").is_some();
@@ -207,7 +211,8 @@ fn an_address_is_sent_by_the_line_of_the_name_server_or_by_that_of_the_forger() 
             })
         };
         for event in (0..played.session.event_count()).filter(is_address).take(20) {
-            let algorithm = played.session.algorithm(&about(event)).expect("it has pseudocode");
+            let algorithm =
+                why::algorithm_of(&played.session, &about(event)).expect("it has pseudocode");
             let applied = algorithm.applied.expect("a line sends it");
             let is_forged = (0..event).rev().find_map(|it| played.note(it)) == Some("forges")
                 && played.run.members().last().is_some_and(|last| last.id == applied.node);

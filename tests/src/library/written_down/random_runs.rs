@@ -5,7 +5,7 @@ use super::{hidden_inputs, written};
 use crate::library::tours::{scripts, tours};
 use crate::parallel::for_each_on_all_cores;
 use crate::support::iterations::{IS_FULL, iterations};
-use faultline_lab::playground::{STARTS, carried, start_scene};
+use faultline_lab::playground::{self, STARTS, carried, start_scene};
 use faultline_lab::writing::write_down;
 use faultline_lab::{
     Command, Input, Scenario, Time, library, library_scenario, link, protocols, script,
@@ -100,9 +100,9 @@ fn random_play_in_every_playground_is_written_as_lines() {
 fn every_slider_and_button_of_a_playground_has_words() {
     try_all(&playgrounds(), seeds(10), |reader| {
         reader.command(Command::RunTo(Time(100_000)));
-        for index in 0..reader.session.controls().len() {
+        for index in 0..playground::controls_of(&reader.session).len() {
             reader.slide(index);
-            for button in reader.session.narration().unwrap().buttons {
+            for button in playground::narration_of(&reader.session).unwrap().buttons {
                 reader.command(Command::Intervene(button.input));
             }
         }

@@ -2,7 +2,7 @@
 
 use crate::support::random_commands::settle;
 use faultline_kernel::{KeyedRng, RngPurpose};
-use faultline_lab::playground::{ControlChange, buttons_at, fresh_start};
+use faultline_lab::playground::{self, ControlChange, buttons_at, fresh_start};
 use faultline_lab::{Command, Input, NodeId, Scenario, Session, Time, moves};
 
 pub(super) struct Reader {
@@ -90,7 +90,10 @@ impl Reader {
     }
 
     pub(super) fn press_button(&mut self) {
-        let Some(button) = self.pick(self.session.narration().unwrap().buttons) else { return };
+        let Some(button) = self.pick(playground::narration_of(&self.session).unwrap().buttons)
+        else {
+            return;
+        };
         let mut inputs = Vec::new();
         if button.starts_afresh {
             let (start, faults) = fresh_start(&self.session);
@@ -102,14 +105,17 @@ impl Reader {
 
     /// Moves the control with this index to another value, unless the playground refuses that.
     pub(super) fn slide(&mut self, index: usize) {
-        let controls = self.session.controls();
+        let controls = playground::controls_of(&self.session);
         let control = &controls[index % controls.len()];
         let is_offered = |value: &u64| control.steps.is_empty() || control.steps.contains(value);
         // More nodes only take longer.
         let max = if control.steps.last() > Some(&control.row.max) { 40 } else { control.row.max };
         let values =
             (control.row.min..=max).filter(is_offered).filter(|it| *it != control.row.value);
-        match self.pick(values).map(|value| self.session.control_change(control, value)) {
+        match self
+            .pick(values)
+            .map(|value| playground::control_change(&self.session, control, value))
+        {
             Some(Ok(ControlChange::Inputs(inputs))) => self.command(Command::InterveneAll(inputs)),
             Some(Ok(ControlChange::Scenario(other))) => self.session = Self::of(*other, 0).session,
             Some(Err(_)) | None => {}

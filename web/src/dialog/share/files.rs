@@ -9,7 +9,7 @@ use crate::base::lab::{ARROWS_MAX, EXPORTED_EVENTS_MAX, Session, link};
 use crate::base::words;
 use crate::browser::page_url::EMBED;
 use crate::opening::{local_files, single_file};
-use faultline_lab::recording;
+use faultline_lab::{log_export, recording};
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
@@ -44,15 +44,19 @@ const TABLE: TextFile = TextFile {
     word: "page-share-csv",
     ending: ".csv",
     // Without the byte order mark, Excel does not read it as UTF-8.
-    write: |session| ["\u{feff}", &session.csv()].concat(),
+    write: |session| ["\u{feff}", &log_export::csv(session)].concat(),
     events_max: EXPORTED_EVENTS_MAX,
 };
-const SHIVIZ: TextFile =
-    TextFile { word: "page-share-shiviz", ending: ".shiviz.log", write: Session::shiviz, ..TABLE };
+const SHIVIZ: TextFile = TextFile {
+    word: "page-share-shiviz",
+    ending: ".shiviz.log",
+    write: log_export::shiviz,
+    ..TABLE
+};
 const MERMAID: TextFile = TextFile {
     word: "page-share-mermaid",
     ending: ".mmd",
-    write: Session::mermaid,
+    write: log_export::mermaid,
     events_max: ARROWS_MAX,
 };
 

@@ -10,6 +10,7 @@ use crate::dialog::documents::{self, FilmOrder};
 use crate::dialog::picture_export;
 use crate::opening::banners::not_loaded;
 use faultline_lab::film::{Film, FilmPart, RUN_MS, usual_ends};
+use faultline_lab::playground;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -120,7 +121,7 @@ type Line = (u32, String);
 fn lines_of(run: &Run) -> Option<(Vec<Line>, [usize; 2])> {
     let lab = run.lab().filter(|_| FilmPart::whole(&run.here) == FilmPart::WholeRun)?;
     lab.read(|session| {
-        let journal = session.journal();
+        let journal = playground::journal_of(session);
         let index = |event| journal.partition_point(|line| line.event < event);
         let ends = usual_ends(session, &journal)?.map(index);
         Some((journal.into_iter().map(|line| (line.event, line.text)).collect(), ends))

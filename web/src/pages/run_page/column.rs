@@ -3,7 +3,6 @@
 use super::RunPage;
 use super::screen::Screen;
 use crate::actions::user_actions::{Panel, UserAction};
-use crate::base::lab::Session;
 use crate::browser::page_url::ViewOptions;
 use crate::panel::settings::{SettingsProps, settings};
 use crate::panel::{self, details::details};
@@ -54,7 +53,7 @@ impl RunPage {
             }),
             Some(Panel::Settings) => settings::loaded().map(|chunk| {
                 let epoch = view_version.epoch;
-                let interventions = lab.read(Session::intervention_count);
+                let interventions = lab.read(faultline_lab::settings::intervention_count);
                 (chunk.view)(SettingsProps { lab, epoch, interventions, selection, send })
             }),
         };

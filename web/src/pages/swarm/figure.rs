@@ -19,7 +19,7 @@ impl SwarmPage {
         let (opened, linked) = (self.link.clone(), self.link.clone());
         Parts {
             title: footer::title(self.swarm.protocol(), self.swarm.title()),
-            telling: Telling::of_swarm(&self.swarm),
+            telling: self.swarm.telling(),
             explanation,
             playing,
             speed: self.speed(),

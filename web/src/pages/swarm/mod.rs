@@ -38,6 +38,7 @@ use crate::pages::page::{CommonState, Page};
 use crate::pages::page_turn::pass_to_host;
 use crate::state::lab_handle::is_change;
 use crate::state::playable::Playable;
+use faultline_lab::difference_to_saved_run;
 use faultline_lab::playground::ControlRow;
 use faultline_lab::settings::{Setting, SettingRow};
 use faultline_lab::swarm::SwarmSession;
@@ -155,7 +156,7 @@ struct PageStart {
 
 fn render(start: PageStart) -> Result<(), String> {
     let PageStart { scenario, view_options, banner } = start;
-    let difference = scenario.difference_to_saved_run().unwrap_or_default();
+    let difference = difference_to_saved_run(&scenario).unwrap_or_default();
     let banner = join_sentences([banner, difference]);
     let mut swarm = open_swarm(scenario, &view_options)?;
     swarm.start(&view_options, view_options.plays_without_reader())?;

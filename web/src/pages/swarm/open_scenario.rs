@@ -13,6 +13,7 @@ use crate::opening::local_files;
 use crate::opening::warnings::cannot_open;
 use crate::pages::page::{CommonState, Page};
 use crate::state::playable::Playable;
+use faultline_lab::difference_to_saved_run;
 use faultline_lab::playground::start_scene;
 use faultline_lab::settings::SettingRow;
 use faultline_wasm::host_message::{HostRequest, MessageToHost};
@@ -39,7 +40,7 @@ impl Page for SwarmPage {
     }
 
     fn replace(&mut self, scenario: Result<Scenario, String>, view_options: &ViewOptions) -> bool {
-        let difference = scenario.as_ref().ok().and_then(|it| it.difference_to_saved_run().ok()?);
+        let difference = scenario.as_ref().ok().and_then(|it| difference_to_saved_run(it).ok()?);
         match scenario.and_then(|scenario| open_swarm(scenario, view_options)) {
             Ok(swarm) => {
                 self.swarm = swarm;

@@ -187,7 +187,7 @@ impl SwarmPage {
     }
 
     fn view_story(&self, options: &ViewOptions) -> Option<Html> {
-        let telling = Telling::of_swarm(&self.swarm)?;
+        let telling = self.swarm.telling()?;
         let explanation = || html! { <p class="going-on">{ self.view_explanation() }</p> };
         let story = Story {
             title: self.swarm.title(),
@@ -208,7 +208,7 @@ impl SwarmPage {
         html! {
             <>
                 <LiveRegion announcement={self.announcement()} />
-                { announcer::view(Telling::of_swarm(swarm).as_ref()) }
+                { announcer::view(swarm.telling().as_ref()) }
             </>
         }
     }

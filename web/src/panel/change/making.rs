@@ -10,18 +10,20 @@ use crate::state::lab_handle::LabHandle;
 use faultline_lab::Error;
 use faultline_lab::before_and_after::shown_run;
 use faultline_lab::cards::may_predict;
-use faultline_lab::playground::{open_at_last_action, replayed_at_node};
-use faultline_lab::settings::{Setting, SettingChoice, SettingRow, SettingScope, SettingUnit};
+use faultline_lab::playground::{self, open_at_last_action, replayed_at_node};
+use faultline_lab::settings::{
+    self, Setting, SettingChoice, SettingRow, SettingScope, SettingUnit,
+};
 use std::rc::Rc;
 
 /// [`replay_with`] for any setting of the run, or else the action that says why it is refused.
 pub(super) fn set(lab: &LabHandle, setting: Setting, value: u64, keeps_time: bool) -> UserAction {
     add_styles_and_texts();
     let rows = lab.read(|session| match setting {
-        Setting::Knob(_) => session.knob_settings().concat(),
-        Setting::Network(scope, _) => session.network_settings(scope),
-        Setting::InterventionTime(_) => session.intervention_settings(),
-        _ => session.other_settings(),
+        Setting::Knob(_) => settings::knob_settings(session).concat(),
+        Setting::Network(scope, _) => settings::network_settings(session, scope),
+        Setting::InterventionTime(_) => settings::intervention_settings(session),
+        _ => settings::other_settings(session),
     });
     let Some(row) = rows.iter().find(|row| row.setting == setting) else {
         return UserAction::Say(words::plain("page-effect-unknown"));
@@ -38,7 +40,7 @@ pub(crate) fn replay_with(
     keeps_time: bool,
 ) -> Result<UserAction, Error> {
     lab.read(|session| {
-        let mut changed = session.with_setting(row, value)?;
+        let mut changed = settings::with_setting(session, row, value)?;
         if !keeps_time && !lab.has_story() {
             open_at_last_action(session, &mut changed);
         }
@@ -48,14 +50,15 @@ pub(crate) fn replay_with(
 
 /// Plays a scenario in which a setting has a new value.
 pub(crate) fn replay(run: &Session, row: &SettingRow, value: u64, changed: Scenario) -> UserAction {
-    let choice = run.setting_choice(row.setting);
+    let choice = settings::setting_choice(run, row.setting);
     let mut side_effects = side_effects::describe(run, &changed, row.setting);
     if matches!(row.setting, Setting::Network(scope, _) if scope != SettingScope::All) {
         side_effects.push(words::plain("page-effect-of-part"));
     }
     UserAction::Change(Rc::new(SettingChange {
-        headline: replayed_at_node(run, row, value)
-            .unwrap_or_else(|| headline(&run.setting_title(row), row, choice.as_ref(), value)),
+        headline: replayed_at_node(run, row, value).unwrap_or_else(|| {
+            headline(&playground::setting_title(run, row), row, choice.as_ref(), value)
+        }),
         side_effects,
         effect: Effect::Replay(Box::new([shown_run(run), changed])),
         setting: Some((row.setting, row.value)),

@@ -8,7 +8,7 @@ use crate::base::words;
 use crate::state::lab_handle::{LabHandle, ViewVersion};
 use crate::widgets::icons::{Icon, icon};
 use faultline_lab::captions;
-use faultline_lab::playground::Inbox;
+use faultline_lab::playground::{self, Inbox};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -145,7 +145,7 @@ impl Component for Inboxes {
 
 impl Inboxes {
     fn read(&mut self, props: &Props) {
-        self.inboxes = props.lab.read(Session::inboxes);
+        self.inboxes = props.lab.read(playground::inboxes_of);
         if self.inboxes.is_empty() || props.lab.read(is_story_delivering) {
             *self = Self::default();
         } else if self.inboxes.len() <= OWN_COLUMNS_MAX {
@@ -307,6 +307,6 @@ pub(super) fn delivery(session: &Session, id: MessageId) -> Option<Input> {
     if !session.is_step_by_step() {
         return None;
     }
-    let mut messages = session.inboxes().into_iter().flat_map(|inbox| inbox.messages);
+    let mut messages = playground::inboxes_of(session).into_iter().flat_map(|inbox| inbox.messages);
     messages.find(|message| message.id == id)?.deliver
 }

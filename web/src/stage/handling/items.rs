@@ -7,6 +7,7 @@ use crate::base::lab::{Input, NodeId, Session};
 use crate::base::words;
 use crate::stage::Props;
 use crate::widgets::icons::Icon;
+use faultline_lab::damage_form;
 use faultline_lab::playground::KnobOffer;
 
 /// How many actions come before *More*.
@@ -94,7 +95,9 @@ fn further_items(stage: &Props, subject: Selection, event: Option<u32>) -> Vec<I
             if super::is_in_editor() {
                 add("page-script-rename", send(UserAction::Rename(node)));
             }
-            if allowed.permits.is_none() && stage.lab.read(|session| session.can_damage(node)) {
+            if allowed.permits.is_none()
+                && stage.lab.read(|session| damage_form::can_damage(session, node))
+            {
                 add("page-damage", send(UserAction::ShowDialog(Some(Dialog::Damage(node)))));
             }
             if super::aim::can_catch(stage) && !allowed.is_invited {

@@ -13,6 +13,7 @@ use crate::state::lab_handle::LabHandle;
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::shared_widgets::drop_down;
 use faultline_lab::picture::SEQUENCE_VIEW;
+use faultline_lab::why;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -101,7 +102,7 @@ fn view_others(stage: &Props, pictures: &[(&str, String)]) -> Html {
         is_listed.then(|| item(id, Some(is_shown), action))
     });
     let has_details = stage.allowed.inspection >= Inspection::State;
-    let why = if lab.read(Session::has_algorithm) { "page-view-algorithm" } else { "page-why" };
+    let why = if lab.read(why::has_algorithm) { "page-view-algorithm" } else { "page-why" };
     html! {
         <div>
             if has_details {

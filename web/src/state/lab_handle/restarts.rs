@@ -4,6 +4,7 @@ use super::LabHandle;
 use crate::actions::setting_change::SettingChange;
 use crate::base::lab::{Command, Session};
 use faultline_lab::cards::may_predict;
+use faultline_lab::settings;
 use std::rc::Rc;
 
 /// How many changes can be undone. Each keeps a whole run in memory.
@@ -89,12 +90,12 @@ impl LabHandle {
     fn restart(&self, session: Session) {
         let state = &self.0;
         state.is_readers_work.set(true);
-        let planned = state.planned.replace(session.intervention_count());
+        let planned = state.planned.replace(settings::intervention_count(&session));
         let showed_changed = state.shows_changed.replace(true);
         let before = state.session.replace(session);
         let keeps_story = state.earlier.borrow().as_ref().is_some_and(Session::has_story);
         let became_earlier =
-            !showed_changed || (before.intervention_count() > planned && !keeps_story);
+            !showed_changed || (settings::intervention_count(&before) > planned && !keeps_story);
         let displaced =
             if became_earlier { state.earlier.replace(Some(before)) } else { Some(before) };
         let done = &mut state.restarts.borrow_mut().done;

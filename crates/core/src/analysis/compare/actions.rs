@@ -8,6 +8,7 @@ use crate::analysis::faults_at_leader::{
 };
 use crate::analysis::repairs::{origins, rename_from};
 use crate::catalogue::protocol_catalogue::protocol;
+use crate::forms::settings;
 use crate::run::causes::is_fault;
 use crate::run::input_sentences::input_text;
 use crate::settings::Setting;
@@ -103,7 +104,7 @@ impl Actions {
     }
 
     pub(super) fn unsurveyed(session: &Session, variables: Vec<Variable>) -> Self {
-        let mut scenario = Scenario { open_us: None, ..session.branch_as_scenario() };
+        let mut scenario = Scenario { open_us: None, ..settings::branch_as_scenario(session) };
         scenario.remove_story();
         scenario.library_id.clear();
         let inputs = session.branch_run().play.run.inputs().iter().rev();
@@ -246,7 +247,7 @@ fn fit_to_nodes(
             victims.insert(added, None);
         }
     }
-    scenario.resize_partitions(old_count, count);
+    settings::resize_partitions(scenario, old_count, count);
     let mut before = scenario.inputs.clone().into_iter().zip(victims);
     if count != old_count {
         scenario.resize_sites_of_inputs(old_count, count);

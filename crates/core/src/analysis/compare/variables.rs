@@ -5,7 +5,8 @@ use super::texts::say;
 use super::variants::{self, Variant, Variants};
 use crate::catalogue::protocol_catalogue::protocol;
 use crate::catalogue::words::{self, word};
-use crate::playground::ControlRow;
+use crate::forms::settings;
+use crate::playground::{self, ControlRow};
 use crate::settings::NetworkSetting::{
     Clock, DiskMax, DiskMin, Duplicates, LatencyMax, LatencyMin, Loss,
 };
@@ -40,27 +41,35 @@ pub struct Variable {
 /// The settings of a run that can be compared, those of its playground first.
 #[must_use]
 pub fn variables(session: &Session) -> Vec<Variable> {
-    let (controls, inputs) = (session.controls(), session.branch_run().play.inputs());
-    let [knobs, rules] = session.knob_settings();
-    let whole =
-        [knobs, session.network_settings(SettingScope::All), session.other_settings(), rules];
+    let (controls, inputs) = (playground::controls_of(session), session.branch_run().play.inputs());
+    let [knobs, rules] = settings::knob_settings(session);
+    let whole = [
+        knobs,
+        settings::network_settings(session, SettingScope::All),
+        settings::other_settings(session),
+        rules,
+    ];
     let mut rows: Vec<_> = whole.into_iter().flatten().map(|row| (String::new(), row)).collect();
-    for (scope, name) in session.network_parts() {
+    for (scope, name) in settings::network_parts(session) {
         rows.extend(
-            session.network_settings(scope).into_iter().map(|it| (format!("{name}: "), it)),
+            settings::network_settings(session, scope)
+                .into_iter()
+                .map(|it| (format!("{name}: "), it)),
         );
     }
     let variable = |(scope, row): (String, SettingRow)| {
         let is_majority = row.value == 0;
-        let mut row = session.with_real_value(row);
+        let mut row = settings::with_real_value(session, row);
         row.min = row.min.max(u64::from(is_majority && row.value > 0));
         let mut variable = Variable {
             id: setting_id(row.setting).filter(|_| row.min < row.max)?,
             title: match row.setting {
                 LATENCY => say("compare-latency", &[]),
-                _ => scope + &session.setting_title(&row),
+                _ => scope + &playground::setting_title(session, &row),
             },
-            options: session.setting_choice(row.setting).map(|it| it.options).unwrap_or_default(),
+            options: settings::setting_choice(session, row.setting)
+                .map(|it| it.options)
+                .unwrap_or_default(),
             control: controls.iter().find(|it| it.row.setting == row.setting).cloned(),
             variants: Vec::new(),
             row,
@@ -202,7 +211,7 @@ impl Variable {
         let has_all = inputs.len() == own.inputs.len();
         let mut changed = Scenario { inputs: Vec::new(), ..own.clone() };
         if value != self.row.value || !has_all {
-            changed.set(protocol(&own.protocol)?, &self.row, value)?;
+            settings::set(&mut changed, protocol(&own.protocol)?, &self.row, value)?;
             if self.row.setting == LATENCY {
                 // The shortest latency keeps its proportion to the longest.
                 let ([min, max], new) = (own.network.latency_us, &mut changed.network.latency_us);

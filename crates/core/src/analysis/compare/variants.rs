@@ -3,9 +3,10 @@
 
 use super::texts::say;
 use crate::analysis::metrics::metrics;
-use crate::analysis::other_protocol::with_same_actions;
+use crate::analysis::other_protocol::{self, with_same_actions};
 use crate::catalogue::protocol_catalogue::protocol;
 use crate::catalogue::words::{self, word};
+use crate::forms::settings;
 use crate::playground::guidance;
 use crate::settings::{Setting, SettingRow, SettingUnit};
 use crate::{Error, Scenario, Session, protocol_title};
@@ -36,7 +37,7 @@ pub(super) fn of(session: &Session) -> Vec<Variants> {
 }
 
 fn of_protocols(session: &Session) -> Option<Variants> {
-    let (own, others) = (session.protocol(), session.protocols_for_same_problem());
+    let (own, others) = (session.protocol(), other_protocol::protocols_for_same_problem(session));
     let nodes = session.nodes() - session.absent_nodes().len();
     let all = [(own, protocol_title(own))].into_iter().chain(others);
     let values: Vec<_> = all.map(|(id, title)| (title, Variant::Protocol(id, nodes))).collect();
@@ -46,7 +47,7 @@ fn of_protocols(session: &Session) -> Option<Variants> {
 
 /// Each item of the list is a name and the knobs that it sets, such as `pull push=0 pull=1`.
 fn of_knobs(session: &Session) -> Option<Variants> {
-    let (id, [knobs, _]) = (session.protocol(), session.knob_settings());
+    let (id, [knobs, _]) = (session.protocol(), settings::knob_settings(session));
     let setting = |text: &'static str| {
         let (knob, value) = text.split_once('=')?;
         Some((knob, value.parse().ok()?))
@@ -93,7 +94,7 @@ impl Variant {
 /// The timeouts of a run, each with its name, since they differ between protocols.
 pub(super) fn timeouts(scenario: &Scenario) -> Vec<String> {
     let Ok(entry) = protocol(&scenario.protocol) else { return Vec::new() };
-    let [knobs, _] = scenario.knob_rows(entry);
+    let [knobs, _] = settings::knob_rows(scenario, entry);
     let times = knobs.into_iter().filter(|row| row.unit == SettingUnit::Millis);
     let stated = |row: SettingRow| {
         let value = words::say("word-millis", &[("number", row.value.into())]);

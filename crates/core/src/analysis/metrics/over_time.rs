@@ -28,62 +28,60 @@ enum Samples {
     MeanLatency(Vec<Wait>),
 }
 
-impl Session {
-    /// The metrics that can be shown over time.
-    #[must_use]
-    pub fn metrics_over_time(&self) -> Vec<MetricDescription> {
-        let mut known = metrics(self.protocol());
-        known.retain(|metric| self.samples(metric.id).is_some());
-        known
-    }
+/// The metrics that can be shown over time.
+#[must_use]
+pub fn shown_over_time(session: &Session) -> Vec<MetricDescription> {
+    let mut known = metrics(session.protocol());
+    known.retain(|metric| samples_of(session, metric.id).is_some());
+    known
+}
 
-    /// A metric in each interval up to the end of what has been played; `None` if the protocol does
-    /// not have it, or if it only has a value for a whole run.
-    #[must_use]
-    pub fn metric_over_time(&self, id: &str) -> Option<MetricOverTime> {
-        let samples = self.samples(id)?;
-        let interval = interval(self.end().time);
-        let start = |index: u64| Time(index * interval.0);
-        let indexes = 0..=self.end().time.0 / interval.0;
-        let values = indexes.map(|index| samples.value(start(index)..start(index + 1)));
-        Some(MetricOverTime { interval, values: values.collect() })
-    }
+/// A metric in each interval up to the end of what has been played; `None` if the protocol does
+/// not have it, or if it only has a value for a whole run.
+#[must_use]
+pub fn over_time(session: &Session, id: &str) -> Option<MetricOverTime> {
+    let samples = samples_of(session, id)?;
+    let interval = interval(session.end().time);
+    let start = |index: u64| Time(index * interval.0);
+    let indexes = 0..=session.end().time.0 / interval.0;
+    let values = indexes.map(|index| samples.value(start(index)..start(index + 1)));
+    Some(MetricOverTime { interval, values: values.collect() })
+}
 
-    fn samples(&self, id: &str) -> Option<Samples> {
-        let log = self.branch_run().play.run.log();
-        let waits = || {
-            let mut waits = service(log, log.len(), self.about(), self.end().time).waits;
-            // Requests that still wait are left out: nobody knows when they will end.
-            waits.retain(|wait| wait.fate != Fate::Open);
-            waits
-        };
-        let own = || self.protocol_entry().metrics.iter().find(|metric| metric.id == id);
-        Some(match COMMON_METRICS.iter().find(|(known, ..)| *known == id).map(|found| found.3) {
-            Some(CommonMetric::Events) => events(log, |_| true),
-            Some(CommonMetric::Kind(EventKind::Broken)) => return None,
-            Some(CommonMetric::Kind(kind)) => events(log, |record| record.kind() == kind),
-            Some(CommonMetric::Attempts) => events(log, |record| is_attempt(log, record)),
-            Some(CommonMetric::Answered) => {
-                let served = waits().into_iter().filter(|wait| wait.fate == Fate::Served);
-                Samples::Count(served.map(|wait| wait.end).collect())
+fn samples_of(session: &Session, id: &str) -> Option<Samples> {
+    let log = session.branch_run().play.run.log();
+    let waits = || {
+        let mut waits = service(log, log.len(), session.about(), session.end().time).waits;
+        // Requests that still wait are left out: nobody knows when they will end.
+        waits.retain(|wait| wait.fate != Fate::Open);
+        waits
+    };
+    let own = || session.protocol_entry().metrics.iter().find(|metric| metric.id == id);
+    Some(match COMMON_METRICS.iter().find(|(known, ..)| *known == id).map(|found| found.3) {
+        Some(CommonMetric::Events) => events(log, |_| true),
+        Some(CommonMetric::Kind(EventKind::Broken)) => return None,
+        Some(CommonMetric::Kind(kind)) => events(log, |record| record.kind() == kind),
+        Some(CommonMetric::Attempts) => events(log, |record| is_attempt(log, record)),
+        Some(CommonMetric::Answered) => {
+            let served = waits().into_iter().filter(|wait| wait.fate == Fate::Served);
+            Samples::Count(served.map(|wait| wait.end).collect())
+        }
+        Some(CommonMetric::Latency(permille)) => Samples::LatencyPercentile(waits(), permille),
+        Some(CommonMetric::LongestWithoutAnswer) => return None,
+        None => match own()?.measure {
+            MetricDefinition::NoteCount(kinds) => events(log, |record| is_note(record, kinds)),
+            MetricDefinition::MeanArgument(kind, place) => {
+                let notes = log.iter_from(0).filter(|record| is_note(record, &[kind]));
+                let argument = |record: &Record| match log.note(record)?.args[place] {
+                    Value::Number(number) => Some((record.time, number)),
+                    _ => None,
+                };
+                Samples::Mean(notes.filter_map(argument).collect())
             }
-            Some(CommonMetric::Latency(permille)) => Samples::LatencyPercentile(waits(), permille),
-            Some(CommonMetric::LongestWithoutAnswer) => return None,
-            None => match own()?.measure {
-                MetricDefinition::NoteCount(kinds) => events(log, |record| is_note(record, kinds)),
-                MetricDefinition::MeanArgument(kind, place) => {
-                    let notes = log.iter_from(0).filter(|record| is_note(record, &[kind]));
-                    let argument = |record: &Record| match log.note(record)?.args[place] {
-                        Value::Number(number) => Some((record.time, number)),
-                        _ => None,
-                    };
-                    Samples::Mean(notes.filter_map(argument).collect())
-                }
-                MetricDefinition::ClientLatency => Samples::MeanLatency(waits()),
-                _ => return None,
-            },
-        })
-    }
+            MetricDefinition::ClientLatency => Samples::MeanLatency(waits()),
+            _ => return None,
+        },
+    })
 }
 
 impl Samples {
@@ -150,7 +148,7 @@ mod tests {
         session.apply(Command::RunTo(until)).expect("it can be played");
         while session.work(100_000) {}
         let ids: Vec<String> =
-            session.metrics_over_time().iter().map(|metric| metric.id.to_owned()).collect();
+            shown_over_time(&session).iter().map(|metric| metric.id.to_owned()).collect();
         assert!(ids.len() > 6 && !ids.iter().any(|id| id == "longest_without_answer_ms"));
         let whole = measure(&scenario, until, &ids).expect("they can be measured");
         let counted: Vec<&str> = metrics(session.protocol())
@@ -159,7 +157,7 @@ mod tests {
             .map(|metric| metric.id)
             .collect();
         for id in counted {
-            let parts = session.metric_over_time(id).expect("it can be shown over time").values;
+            let parts = over_time(&session, id).expect("it can be shown over time").values;
             assert_eq!(Some(parts.into_iter().flatten().sum()), whole[id], "{id}");
         }
     }

@@ -7,7 +7,7 @@ use crate::base::export_text::xml_text;
 use crate::catalogue::words::plain;
 use crate::lower_views::table_of_scene;
 use crate::picture::{self, Picture, Point, Rect};
-use crate::playground::NO_PLAYGROUND;
+use crate::playground::{self, NO_PLAYGROUND};
 use crate::run::node_table::NodeTable;
 use crate::swarm::SwarmSession;
 use crate::{Error, Scenario, Session, TimeScale};
@@ -87,7 +87,8 @@ impl Still {
     /// As of [`Still::of_view`], or that the protocol has no playground.
     pub fn explained(scenario: &Scenario, at: Time, size: Point) -> Result<Option<Self>, Error> {
         let Some((recording, scene)) = play_to(scenario, at)? else { return Ok(None) };
-        let narration = recording.narration_at_rest().ok_or_else(|| Error::new(NO_PLAYGROUND))?;
+        let narration =
+            playground::narration_at_rest(&recording).ok_or_else(|| Error::new(NO_PLAYGROUND))?;
         let violations: Vec<u32> =
             recording.broken(0..scene.moment.events).map(|it| it.event).collect();
         let heading = heading(&scenario.protocol, &scenario.title, at, recording.play.time_scale);

@@ -4,29 +4,27 @@ use super::SettingScope;
 use crate::{Input, Session};
 use faultline_sim::{Bandwidth, ExtraInput, MessageScope};
 
-impl Session {
-    /// The limits that have been set for exactly this part of the network, at this moment.
-    #[must_use]
-    pub fn bandwidth(&self, part: SettingScope) -> Option<Bandwidth> {
-        self.branch_run().play.run.view().bandwidth(self.message_scope(part).as_ref())
-    }
+/// The limits that have been set for exactly this part of the network, at this moment.
+#[must_use]
+pub fn bandwidth(session: &Session, part: SettingScope) -> Option<Bandwidth> {
+    session.branch_run().play.run.view().bandwidth(message_scope(session, part).as_ref())
+}
 
-    /// The input that sets them, or with `None` removes them.
-    #[must_use]
-    pub fn bandwidth_input(&self, part: SettingScope, limit: Option<Bandwidth>) -> Input {
-        ExtraInput::Bandwidth { scope: self.message_scope(part), limit }.into()
-    }
+/// The input that sets them, or with `None` removes them.
+#[must_use]
+pub fn bandwidth_input(session: &Session, part: SettingScope, limit: Option<Bandwidth>) -> Input {
+    ExtraInput::Bandwidth { scope: message_scope(session, part), limit }.into()
+}
 
-    fn message_scope(&self, part: SettingScope) -> Option<MessageScope> {
-        match part {
-            SettingScope::All => None,
-            SettingScope::Node(node) => Some(MessageScope::Node(node)),
-            SettingScope::Link(from, to) => Some(MessageScope::Link { from, to, both: true }),
-            SettingScope::Part(index) => {
-                let part = self.opened_scenario().network.overrides.get(index)?;
-                let link = (part.from, part.to, part.both);
-                MessageScope::from_keys(part.node, part.groups.as_ref(), link).ok()?
-            }
+fn message_scope(session: &Session, part: SettingScope) -> Option<MessageScope> {
+    match part {
+        SettingScope::All => None,
+        SettingScope::Node(node) => Some(MessageScope::Node(node)),
+        SettingScope::Link(from, to) => Some(MessageScope::Link { from, to, both: true }),
+        SettingScope::Part(index) => {
+            let part = session.opened_scenario().network.overrides.get(index)?;
+            let link = (part.from, part.to, part.both);
+            MessageScope::from_keys(part.node, part.groups.as_ref(), link).ok()?
         }
     }
 }

@@ -9,42 +9,45 @@ const MOVES_MAX: usize = 3;
 /// How far around its value a knob is tried in steps of one.
 const NEARBY: u64 = 16;
 
-impl Scenario {
-    /// Makes the other knobs and the partitions fit the knob `id`. `before` has the values of all
-    /// knobs before that was changed. If nothing fits, the scenario stays as it is.
-    pub(super) fn give_way_to(&mut self, protocol: &ProtocolEntry, id: &str, before: &[u64]) {
-        let changed = protocol.knobs.iter().position(|knob| knob.id == id);
-        let (Some(changed), Ok(asked), None) = (changed, protocol.values(self), protocol.guest)
-        else {
-            return;
-        };
-        // A rule that was broken to allow the old values holds again, unless the new ones need that
-        // too. A rule that the user broke for its own sake stays broken.
-        let mut values = asked.clone();
-        for (place, knob) in protocol.knobs.iter().enumerate() {
-            let was_needed = || (protocol.members)(&with(before, place, 0)).is_err();
-            if place != changed && knob.breaks.is_some() && before[place] > 0 && was_needed() {
-                values[place] = 0;
-            }
-        }
-        let fitting = (0..=MOVES_MAX).find_map(|moves| fit(protocol, &values, &[changed], moves));
-        let Some(values) = fitting else { return };
-        for (place, knob) in protocol.knobs.iter().enumerate() {
-            if values[place] != asked[place] {
-                self.config.insert(knob.id.to_owned(), values[place]);
-            }
-        }
-        if let (Ok(old), Ok(new)) = ((protocol.members)(before), (protocol.members)(&values)) {
-            self.resize_partitions(old, new);
+/// Makes the other knobs and the partitions fit the knob `id`. `before` has the values of all
+/// knobs before that was changed. If nothing fits, the scenario stays as it is.
+pub(super) fn give_way_to(
+    scenario: &mut Scenario,
+    protocol: &ProtocolEntry,
+    id: &str,
+    before: &[u64],
+) {
+    let changed = protocol.knobs.iter().position(|knob| knob.id == id);
+    let (Some(changed), Ok(asked), None) = (changed, protocol.values(scenario), protocol.guest)
+    else {
+        return;
+    };
+    // A rule that was broken to allow the old values holds again, unless the new ones need that
+    // too. A rule that the user broke for its own sake stays broken.
+    let mut values = asked.clone();
+    for (place, knob) in protocol.knobs.iter().enumerate() {
+        let was_needed = || (protocol.members)(&with(before, place, 0)).is_err();
+        if place != changed && knob.breaks.is_some() && before[place] > 0 && was_needed() {
+            values[place] = 0;
         }
     }
+    let fitting = (0..=MOVES_MAX).find_map(|moves| fit(protocol, &values, &[changed], moves));
+    let Some(values) = fitting else { return };
+    for (place, knob) in protocol.knobs.iter().enumerate() {
+        if values[place] != asked[place] {
+            scenario.config.insert(knob.id.to_owned(), values[place]);
+        }
+    }
+    if let (Ok(old), Ok(new)) = ((protocol.members)(before), (protocol.members)(&values)) {
+        resize_partitions(scenario, old, new);
+    }
+}
 
-    /// Fits its partitions to a cluster of `new` instead of `old` nodes.
-    pub(crate) fn resize_partitions(&mut self, old: usize, new: usize) {
-        for scheduled in &mut self.inputs {
-            if let Input::Cut { groups } = &mut scheduled.input {
-                resize_partition(groups, old, new);
-            }
+/// Fits its partitions to a cluster of `new` instead of `old` nodes.
+pub(crate) fn resize_partitions(scenario: &mut Scenario, old: usize, new: usize) {
+    for scheduled in &mut scenario.inputs {
+        if let Input::Cut { groups } = &mut scheduled.input {
+            resize_partition(groups, old, new);
         }
     }
 }

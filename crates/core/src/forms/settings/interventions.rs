@@ -1,7 +1,7 @@
 //! The interventions of a run in the form of its settings: each can happen at another time, or not
 //! at all.
 
-use super::{Setting, SettingRow, SettingUnit};
+use super::{Setting, SettingRow, SettingUnit, scenario_of_branch};
 use crate::run::input_sentences::input_text;
 use crate::session::Session;
 use crate::{Error, Scenario};
@@ -12,65 +12,62 @@ const ROWS_MAX: usize = 40;
 /// The latest time that the form allows, in milliseconds.
 const TIME_MAX_MS: u64 = 600_000;
 
-impl Session {
-    /// How many crashes, partitions, requests and so on the branch has that is shown.
-    #[must_use]
-    pub fn intervention_count(&self) -> usize {
-        self.branch_run().play.inputs().len()
-    }
-
-    /// The crashes, partitions, requests and so on of the branch that is shown, with their times.
-    #[must_use]
-    pub fn intervention_settings(&self) -> Vec<SettingRow> {
-        let inputs = self.scenario_of_branch().inputs.into_iter().take(ROWS_MAX);
-        let row = |(place, scheduled): (usize, faultline_sim::ScheduledInput<_>)| {
-            let value = scheduled.at.0 / 1_000;
-            SettingRow {
-                setting: Setting::InterventionTime(place),
-                name: input_text(
-                    self.about(),
-                    self.names(),
-                    &self.branch_run().play.as_told(scheduled.input),
-                ),
-                unit: SettingUnit::Millis,
-                value,
-                min: 0,
-                max: TIME_MAX_MS.max(value),
-                default: value,
-                breaks: None,
-            }
-        };
-        inputs.enumerate().map(row).collect()
-    }
-
-    /// The scenario without one of these interventions.
-    ///
-    /// # Errors
-    /// Why the run is impossible without it.
-    pub fn without_intervention(&self, place: usize) -> Result<Scenario, Error> {
-        let mut scenario = self.scenario_of_branch();
-        if place < scenario.inputs.len() {
-            scenario.inputs.remove(place);
-        }
-        scenario.adapt_to_settings()?;
-        Ok(scenario)
-    }
+/// How many crashes, partitions, requests and so on the branch has that is shown.
+#[must_use]
+pub fn intervention_count(session: &Session) -> usize {
+    session.branch_run().play.inputs().len()
 }
 
-impl Scenario {
-    /// Lets an intervention happen at another time.
-    pub(super) fn move_intervention(&mut self, place: usize, time_ms: u64) {
-        if let Some(scheduled) = self.inputs.get_mut(place) {
-            scheduled.at = Time(time_ms * 1_000);
+/// The crashes, partitions, requests and so on of the branch that is shown, with their times.
+#[must_use]
+pub fn intervention_settings(session: &Session) -> Vec<SettingRow> {
+    let inputs = scenario_of_branch(session).inputs.into_iter().take(ROWS_MAX);
+    let row = |(place, scheduled): (usize, faultline_sim::ScheduledInput<_>)| {
+        let value = scheduled.at.0 / 1_000;
+        SettingRow {
+            setting: Setting::InterventionTime(place),
+            name: input_text(
+                session.about(),
+                session.names(),
+                &session.branch_run().play.as_told(scheduled.input),
+            ),
+            unit: SettingUnit::Millis,
+            value,
+            min: 0,
+            max: TIME_MAX_MS.max(value),
+            default: value,
+            breaks: None,
         }
-        self.inputs.sort_by_key(|scheduled| scheduled.at);
+    };
+    inputs.enumerate().map(row).collect()
+}
+
+/// The scenario without one of these interventions.
+///
+/// # Errors
+/// Why the run is impossible without it.
+pub fn without_intervention(session: &Session, place: usize) -> Result<Scenario, Error> {
+    let mut scenario = scenario_of_branch(session);
+    if place < scenario.inputs.len() {
+        scenario.inputs.remove(place);
     }
+    scenario.adapt_to_settings()?;
+    Ok(scenario)
+}
+
+/// Lets an intervention happen at another time.
+pub(super) fn move_intervention(scenario: &mut Scenario, place: usize, time_ms: u64) {
+    if let Some(scheduled) = scenario.inputs.get_mut(place) {
+        scheduled.at = Time(time_ms * 1_000);
+    }
+    scenario.inputs.sort_by_key(|scheduled| scheduled.at);
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::Command;
+    use crate::forms::settings::with_setting;
 
     #[test]
     fn an_intervention_can_be_moved_and_removed() {
@@ -78,17 +75,17 @@ mod tests {
         let mut session = Session::open(scenario).expect("it is valid");
         session.apply(Command::RunTo(Time(500_000))).expect("it can be played");
         while session.work(100_000) {}
-        let rows = session.intervention_settings();
+        let rows = intervention_settings(&session);
         let is_cut = |row: &&SettingRow| row.name.starts_with("The network splits");
         let cut = rows.iter().find(is_cut).expect("it is cut");
         assert_eq!(cut.value, 310);
-        let earlier = session.with_setting(cut, 50).expect("it is allowed");
+        let earlier = with_setting(&session, cut, 50).expect("it is allowed");
         let times: Vec<u64> = earlier.inputs.iter().map(|input| input.at.0).collect();
         assert!(times.is_sorted() && times.contains(&50_000) && !times.contains(&310_000));
         let Setting::InterventionTime(place) = cut.setting else { panic!("{cut:?}") };
-        let whole = session.without_intervention(place).expect("it is allowed");
+        let whole = without_intervention(&session, place).expect("it is allowed");
         assert_eq!(whole.inputs.len() + 1, rows.len());
         let whole = Session::open(whole).expect("it is valid");
-        assert!(!whole.intervention_settings().iter().any(|row| is_cut(&row)));
+        assert!(!intervention_settings(&whole).iter().any(|row| is_cut(&row)));
     }
 }

@@ -1,7 +1,7 @@
 //! The settings of the network, of disks and of clocks: for the whole cluster, for one node, for
 //! one link, or between groups of nodes, such as data centres.
 
-use super::SettingUnit;
+use super::{SettingUnit, scenario_of_branch};
 use crate::scenario::Network;
 use crate::scenario::node_names::NodeNames;
 use crate::scenario::scoped_network::ScopedNetwork;
@@ -112,66 +112,69 @@ impl NetworkSetting {
     }
 }
 
-impl Network {
-    /// The settings of the whole network in the form of those of a part.
-    fn as_part(&self) -> ScopedNetwork {
-        ScopedNetwork {
-            latency_us: Some(self.latency_us),
-            loss_ppm: Some(self.loss_ppm),
-            duplicate_ppm: Some(self.duplicate_ppm),
-            disk_us: Some(self.disk_us),
-            rate_ppm: Some(1_000_000),
-            ..ScopedNetwork::default()
-        }
+/// The settings of the whole network in the form of those of a part.
+fn as_part(network: &Network) -> ScopedNetwork {
+    ScopedNetwork {
+        latency_us: Some(network.latency_us),
+        loss_ppm: Some(network.loss_ppm),
+        duplicate_ppm: Some(network.duplicate_ppm),
+        disk_us: Some(network.disk_us),
+        rate_ppm: Some(1_000_000),
+        ..ScopedNetwork::default()
     }
+}
 
-    /// The place of the settings for a part, if it has some of its own.
-    fn place_of(&self, part: SettingScope) -> Option<usize> {
-        if let SettingScope::Part(place) = part {
-            return Some(place).filter(|place| *place < self.overrides.len());
+/// The place of the settings for a part, if it has some of its own.
+fn place_of(network: &Network, part: SettingScope) -> Option<usize> {
+    if let SettingScope::Part(place) = part {
+        return Some(place).filter(|place| *place < network.overrides.len());
+    }
+    network.overrides.iter().position(|it| match part {
+        SettingScope::All | SettingScope::Part(_) => false,
+        SettingScope::Node(node) => it.node == Some(node),
+        SettingScope::Link(a, b) => {
+            it.both == Some(true)
+                && [(Some(a), Some(b)), (Some(b), Some(a))].contains(&(it.from, it.to))
         }
-        self.overrides.iter().position(|it| match part {
-            SettingScope::All | SettingScope::Part(_) => false,
-            SettingScope::Node(node) => it.node == Some(node),
+    })
+}
+
+pub(crate) fn network_value(network: &Network, part: SettingScope, setting: NetworkSetting) -> u64 {
+    let own = place_of(network, part).and_then(|place| setting.read(&network.overrides[place]));
+    own.or_else(|| setting.read(&as_part(network))).unwrap_or_default()
+}
+
+pub(crate) fn set_network_value(
+    network: &mut Network,
+    part: SettingScope,
+    setting: NetworkSetting,
+    value: u64,
+) {
+    if part == SettingScope::All {
+        let mut whole = as_part(network);
+        setting.write(&mut whole, network, value);
+        let ScopedNetwork { latency_us, loss_ppm, duplicate_ppm, disk_us, .. } = whole;
+        network.latency_us = latency_us.unwrap_or(network.latency_us);
+        network.loss_ppm = loss_ppm.unwrap_or(network.loss_ppm);
+        network.duplicate_ppm = duplicate_ppm.unwrap_or(network.duplicate_ppm);
+        network.disk_us = disk_us.unwrap_or(network.disk_us);
+        return;
+    }
+    let place = place_of(network, part).unwrap_or_else(|| {
+        let mut own = ScopedNetwork::default();
+        match part {
             SettingScope::Link(a, b) => {
-                it.both == Some(true)
-                    && [(Some(a), Some(b)), (Some(b), Some(a))].contains(&(it.from, it.to))
+                (own.from, own.to, own.both) = (Some(a), Some(b), Some(true));
             }
-        })
-    }
-
-    pub(crate) fn value(&self, part: SettingScope, setting: NetworkSetting) -> u64 {
-        let own = self.place_of(part).and_then(|place| setting.read(&self.overrides[place]));
-        own.or_else(|| setting.read(&self.as_part())).unwrap_or_default()
-    }
-
-    pub(crate) fn set(&mut self, part: SettingScope, setting: NetworkSetting, value: u64) {
-        if part == SettingScope::All {
-            let mut whole = self.as_part();
-            setting.write(&mut whole, self, value);
-            let ScopedNetwork { latency_us, loss_ppm, duplicate_ppm, disk_us, .. } = whole;
-            self.latency_us = latency_us.unwrap_or(self.latency_us);
-            self.loss_ppm = loss_ppm.unwrap_or(self.loss_ppm);
-            self.duplicate_ppm = duplicate_ppm.unwrap_or(self.duplicate_ppm);
-            self.disk_us = disk_us.unwrap_or(self.disk_us);
-            return;
+            SettingScope::Node(node) => own.node = Some(node),
+            SettingScope::All | SettingScope::Part(_) => {}
         }
-        let place = self.place_of(part).unwrap_or_else(|| {
-            let mut own = ScopedNetwork::default();
-            match part {
-                SettingScope::Link(a, b) => {
-                    (own.from, own.to, own.both) = (Some(a), Some(b), Some(true));
-                }
-                SettingScope::Node(node) => own.node = Some(node),
-                SettingScope::All | SettingScope::Part(_) => {}
-            }
-            self.overrides.push(own);
-            self.overrides.len() - 1
-        });
-        let mut own = std::mem::take(&mut self.overrides[place]);
-        setting.write(&mut own, self, value);
-        self.overrides[place] = own;
-    }
+        network.overrides.push(own);
+        network.overrides.len() - 1
+    });
+    let mut own = std::mem::take(&mut network.overrides[place]);
+    setting.write(&mut own, network, value);
+    network.overrides[place] = own;
 }
 
 /// A group of nodes that is far from the others: the latency of its messages at first, and how many
@@ -179,71 +182,67 @@ impl Network {
 const FAR_US: [u64; 2] = [40_000, 50_000];
 const FAR_TIMES: u64 = 3;
 
-impl Session {
-    /// The parts of the network that have settings of their own, with their names.
-    #[must_use]
-    pub fn network_parts(&self) -> Vec<(SettingScope, String)> {
-        let parts = self.opened_scenario().network.overrides.iter().enumerate();
-        let name = |mut part: ScopedNetwork| {
-            part.groups.iter_mut().for_each(|groups| self.branch_run().play.hide_spares(groups));
-            part.name(self.names())
-        };
-        parts.map(|(place, part)| (part.scope(place), name(part.clone()))).collect()
-    }
+/// The parts of the network that have settings of their own, with their names.
+#[must_use]
+pub fn network_parts(session: &Session) -> Vec<(SettingScope, String)> {
+    let parts = session.opened_scenario().network.overrides.iter().enumerate();
+    let name = |mut part: ScopedNetwork| {
+        part.groups.iter_mut().for_each(|groups| session.branch_run().play.hide_spares(groups));
+        name_of(&part, session.names())
+    };
+    parts.map(|(place, part)| (scope_of(part, place), name(part.clone()))).collect()
+}
 
-    /// The same run in which these nodes are far from all others, as in a data centre of their own.
-    ///
-    /// # Errors
-    /// If these are no nodes or all, or if there are too many groups already.
-    pub fn with_group(&self, group: &[NodeId]) -> Result<Scenario, Error> {
-        let mut scenario = self.scenario_of_branch();
-        let count = u32::try_from(self.nodes()).unwrap_or(u32::MAX);
-        let others = (0..count).map(NodeId).filter(|node| !group.contains(node)).collect();
-        let groups = Some(vec![group.to_vec(), others]);
-        let [min, max] = scenario.network.latency_us;
-        let far = [FAR_US[0].max(FAR_TIMES * min), FAR_US[1].max(FAR_TIMES * max)];
-        scenario.network.overrides.retain(|part| part.groups != groups);
-        scenario.network.overrides.push(ScopedNetwork {
-            groups,
-            latency_us: Some(far),
-            ..ScopedNetwork::default()
-        });
-        scenario.adapt_to_settings().map(|()| scenario)
-    }
+/// The same run in which these nodes are far from all others, as in a data centre of their own.
+///
+/// # Errors
+/// If these are no nodes or all, or if there are too many groups already.
+pub fn with_group(session: &Session, group: &[NodeId]) -> Result<Scenario, Error> {
+    let mut scenario = scenario_of_branch(session);
+    let count = u32::try_from(session.nodes()).unwrap_or(u32::MAX);
+    let others = (0..count).map(NodeId).filter(|node| !group.contains(node)).collect();
+    let groups = Some(vec![group.to_vec(), others]);
+    let [min, max] = scenario.network.latency_us;
+    let far = [FAR_US[0].max(FAR_TIMES * min), FAR_US[1].max(FAR_TIMES * max)];
+    scenario.network.overrides.retain(|part| part.groups != groups);
+    scenario.network.overrides.push(ScopedNetwork {
+        groups,
+        latency_us: Some(far),
+        ..ScopedNetwork::default()
+    });
+    scenario.adapt_to_settings().map(|()| scenario)
+}
 
-    /// The same run in which this part of the network is like the rest of it.
-    ///
-    /// # Errors
-    /// If the run is impossible in this way.
-    pub fn without_part(&self, part: SettingScope) -> Result<Scenario, Error> {
-        let mut scenario = self.scenario_of_branch();
-        if let Some(place) = scenario.network.place_of(part) {
-            scenario.network.overrides.remove(place);
-        }
-        scenario.adapt_to_settings().map(|()| scenario)
+/// The same run in which this part of the network is like the rest of it.
+///
+/// # Errors
+/// If the run is impossible in this way.
+pub fn without_part(session: &Session, part: SettingScope) -> Result<Scenario, Error> {
+    let mut scenario = scenario_of_branch(session);
+    if let Some(place) = place_of(&scenario.network, part) {
+        scenario.network.overrides.remove(place);
+    }
+    scenario.adapt_to_settings().map(|()| scenario)
+}
+
+fn scope_of(part: &ScopedNetwork, place: usize) -> SettingScope {
+    match (part.node, part.from, part.to, part.both) {
+        (Some(node), ..) => SettingScope::Node(node),
+        (_, Some(from), Some(to), Some(true)) => SettingScope::Link(from, to),
+        _ => SettingScope::Part(place),
     }
 }
 
-impl ScopedNetwork {
-    fn scope(&self, place: usize) -> SettingScope {
-        match (self.node, self.from, self.to, self.both) {
-            (Some(node), ..) => SettingScope::Node(node),
-            (_, Some(from), Some(to), Some(true)) => SettingScope::Link(from, to),
-            _ => SettingScope::Part(place),
+/// The nodes that it is about: `n3`, `n1 – n2`, `n1 → n2` or `n1, n2 | n3`.
+fn name_of(part: &ScopedNetwork, called: &NodeNames) -> String {
+    let names = |nodes: &[NodeId], between: &str| {
+        nodes.iter().map(|node| called.of(*node)).collect::<Vec<_>>().join(between)
+    };
+    match &part.groups {
+        Some(groups) => {
+            let groups: Vec<String> = groups.iter().map(|it| names(it, ", ")).collect();
+            groups.join(" | ")
         }
-    }
-
-    /// The nodes that it is about: `n3`, `n1 – n2`, `n1 → n2` or `n1, n2 | n3`.
-    fn name(&self, called: &NodeNames) -> String {
-        let names = |nodes: &[NodeId], between: &str| {
-            nodes.iter().map(|node| called.of(*node)).collect::<Vec<_>>().join(between)
-        };
-        match &self.groups {
-            Some(groups) => {
-                let groups: Vec<String> = groups.iter().map(|it| names(it, ", ")).collect();
-                groups.join(" | ")
-            }
-            None => names(&self.nodes(), if self.both == Some(true) { " – " } else { " → " }),
-        }
+        None => names(&part.nodes(), if part.both == Some(true) { " – " } else { " → " }),
     }
 }

@@ -70,6 +70,8 @@ fn send_later(message: &mut MessageId, log: &Log, before: u32) {
 
 #[cfg(test)]
 mod tests {
+    use crate::export::log_export;
+    use crate::forms::settings::{knob_settings, with_setting};
     use crate::{Command, Input, RoleShape, Scenario, Session};
     use faultline_kernel::Time;
 
@@ -98,12 +100,12 @@ mod tests {
         for message in sent {
             apply(&mut session, Command::Intervene(Input::Deliver { message }));
         }
-        let [rules, _] = session.knob_settings();
+        let [rules, _] = knob_settings(&session);
         let row = rules.iter().find(|row| row.name.contains("entries per")).expect("it is there");
-        let changed = session.with_setting(row, row.value - 1).expect("it is allowed");
+        let changed = with_setting(&session, row, row.value - 1).expect("it is allowed");
         let mut changed = Session::open(changed).expect("it is valid");
         while changed.work(100_000) {}
-        let text = changed.csv();
+        let text = log_export::csv(&changed);
         assert!(text.contains("is delivered at once"), "{text}");
         assert!(!text.contains("had no effect"), "{text}");
     }

@@ -1,3 +1,4 @@
+use super::network::{network_parts, with_group, without_part};
 use super::*;
 use crate::search::violation_search::{SearchState, ViolationSearch};
 use crate::{Command, Input};
@@ -19,13 +20,13 @@ fn change(
     value: u64,
 ) -> Result<Scenario, Error> {
     let row = rows.iter().find(|row| row.setting == id).expect("there is such a setting");
-    session.with_setting(row, value)
+    with_setting(session, row, value)
 }
 
 #[test]
 fn the_same_run_is_played_with_another_value_up_to_the_same_time() {
     let session = session();
-    let [rules, _] = session.knob_settings();
+    let [rules, _] = knob_settings(&session);
     let three = change(&session, &rules, Setting::Knob("servers"), 3).expect("it is allowed");
     assert_eq!((three.config["servers"], three.open_us), (3, Some(Time(500_000))));
     let of_missing = |input: &ScheduledInput<_>| input.input.nodes().contains(&NodeId(4));
@@ -51,7 +52,7 @@ fn a_run_made_by_hand_is_made_again_under_another_setting() {
     let log = session.events(0..session.event_count());
     let times: Vec<Time> = log.iter().map(|event| event.time).collect();
     assert!(times.last() > times.get(5), "each delivery takes a moment: {times:?}");
-    let [_, broken] = session.knob_settings();
+    let [_, broken] = knob_settings(&session);
     let other = change(&session, &broken, Setting::Knob("stale_reads"), 1);
     let mut again = Session::open(other.expect("it is a switch")).expect("it is valid");
     while again.work(100_000) {}
@@ -61,9 +62,9 @@ fn a_run_made_by_hand_is_made_again_under_another_setting() {
 #[test]
 fn what_is_impossible_is_refused_in_words() {
     let session = session();
-    let [rules, _] = session.knob_settings();
+    let [rules, _] = knob_settings(&session);
     let jobs = Session::open(Scenario::plain("mapreduce", 1).expect("it exists")).expect("valid");
-    let slow = change(&jobs, &jobs.knob_settings()[0], Setting::Knob("slow_worker"), 1);
+    let slow = change(&jobs, &knob_settings(&jobs)[0], Setting::Knob("slow_worker"), 1);
     let text = slow.expect_err("the first node is never a worker").to_string();
     assert!(text.contains("” is 0, or from 2 to “"), "{text}");
     let none = change(&session, &rules, Setting::Knob("servers"), 0).expect_err("none");
@@ -73,7 +74,7 @@ fn what_is_impossible_is_refused_in_words() {
 #[test]
 fn the_other_end_of_a_range_of_timeouts_gives_way() {
     let session = session();
-    let [rules, _] = session.knob_settings();
+    let [rules, _] = knob_settings(&session);
     let ends = |id, value| {
         let scenario = change(&session, &rules, Setting::Knob(id), value);
         let config = scenario.expect("it is allowed").config;
@@ -90,11 +91,11 @@ fn a_link_or_a_node_can_be_slow_alone_and_ranges_give_way() {
     for part in
         [SettingScope::Node(NodeId(2)), SettingScope::Link(NodeId(0), NodeId(1)), SettingScope::All]
     {
-        let rows = session.network_settings(part);
+        let rows = network_settings(&session, part);
         let setting = Setting::Network(part, NetworkSetting::LatencyMin);
         let slow = change(&session, &rows, setting, 80).expect("it is allowed");
         session = Session::open(slow).expect("it is valid");
-        let values = session.network_settings(part).into_iter().map(|row| row.value);
+        let values = network_settings(&session, part).into_iter().map(|row| row.value);
         assert_eq!(values.take(2).collect::<Vec<_>>(), [80, 80], "{part:?}");
     }
     assert_eq!(session.scenario().network.overrides.len(), 2);
@@ -103,7 +104,7 @@ fn a_link_or_a_node_can_be_slow_alone_and_ranges_give_way() {
 #[test]
 fn a_broken_rule_is_seen_in_a_random_run_which_opens_there() {
     let session = session();
-    let [_, broken_rules] = session.knob_settings();
+    let [_, broken_rules] = knob_settings(&session);
     let unsafe_reads =
         change(&session, &broken_rules, Setting::Knob("stale_reads"), 1).expect("a switch");
     let mut search = ViolationSearch::begin(&Session::open(unsafe_reads).expect("it is valid"));
@@ -124,25 +125,25 @@ fn a_broken_rule_is_seen_in_a_random_run_which_opens_there() {
 #[test]
 fn nodes_in_another_data_centre_are_far_away_until_they_are_not() {
     let session = session();
-    let far = session.with_group(&[NodeId(3), NodeId(4)]).expect("three others are left");
+    let far = with_group(&session, &[NodeId(3), NodeId(4)]).expect("three others are left");
     let mut session = Session::open(far).expect("it is valid");
-    let [(part, name)] = &session.network_parts()[..] else { panic!("one part is different") };
+    let [(part, name)] = &network_parts(&session)[..] else { panic!("one part is different") };
     assert_eq!(name, "n4, n5 | n1, n2, n3");
-    let rows = session.network_settings(*part);
+    let rows = network_settings(&session, *part);
     let setting = Setting::Network(*part, NetworkSetting::LatencyMax);
     let slower = change(&session, &rows, setting, 90).expect("it is allowed");
     assert_eq!(slower.network.overrides[0].latency_us, Some([40_000, 90_000]));
     session = Session::open(slower).expect("it is valid");
-    assert!(session.without_part(*part).expect("it is valid").network.overrides.is_empty());
+    assert!(without_part(&session, *part).expect("it is valid").network.overrides.is_empty());
     let all: Vec<NodeId> = (0..5).map(NodeId).collect();
-    assert!(session.with_group(&all).is_err(), "nothing is left on the other side");
-    assert!(session.with_group(&[]).is_err());
+    assert!(with_group(&session, &all).is_err(), "nothing is left on the other side");
+    assert!(with_group(&session, &[]).is_err());
 }
 
 #[test]
 fn clients_read_as_often_as_is_set() {
     let with = |session: &Session, id, value| {
-        let rows = session.other_settings();
+        let rows = other_settings(session);
         Session::open(change(session, &rows, id, value).expect("it is allowed")).expect("valid")
     };
     let raft = Session::open(Scenario::plain("raft", 1).expect("it exists")).expect("it is valid");

@@ -241,6 +241,7 @@ impl From<StoryDraft> for WrittenDraft {
 
 #[cfg(test)]
 mod tests {
+    use crate::forms::story::authoring::{with_unfinished_story, written_story};
     use crate::scenario::story::Question;
     use crate::{Scenario, Session, StoryDraft, Time};
     use serde_json::{Value, json};
@@ -266,14 +267,15 @@ mod tests {
     /// The steps of a draft that was kept, read again and shared with a run that has no story.
     fn shared(draft: &StoryDraft, nodes: u64) -> Value {
         let draft = StoryDraft::from_json(&draft.to_json()).expect("it was just written");
-        let scenario = open(nodes, &json!([])).with_unfinished_story(&draft).expect("it is sound");
+        let scenario =
+            with_unfinished_story(&open(nodes, &json!([])), &draft).expect("it is sound");
         let read = Scenario::from_json(&scenario.to_json()).expect("it can be read");
         serde_json::to_value(read).expect("it can be written")["steps"].take()
     }
 
     #[test]
     fn points_and_rules_follow_their_step() {
-        let mut draft = open(5, &steps()).written_story();
+        let mut draft = written_story(&open(5, &steps()));
         assert_eq!(shared(&draft, 5), steps());
         draft.steps[0].text = "Other words.".into();
         draft.move_step(0, Time(200));
@@ -287,7 +289,7 @@ mod tests {
 
     #[test]
     fn what_does_not_fit_any_more_is_left_out() {
-        let mut draft = open(5, &steps()).written_story();
+        let mut draft = written_story(&open(5, &steps()));
         draft.move_step(2, Time(20));
         let fewer = shared(&draft, 3);
         assert_eq!(
@@ -310,7 +312,7 @@ mod tests {
         let answers = json!([{ "text": "Yes", "if": leads }, { "text": "No" }]);
         let asked = json!({ "text": "A leeder?", "answers": answers, "because": "" });
         let steps = json!([{ "at_us": 10, "text": "One.", "question": asked }]);
-        let mut draft = open(5, &steps).written_story();
+        let mut draft = written_story(&open(5, &steps));
         for (text, answer) in [("A leder?", "No"), ("A leader?", "None")] {
             let question = draft.steps[0].question.as_mut().expect("it has one");
             (question.text, question.answers[1].text) = (text.into(), answer.into());
@@ -347,7 +349,7 @@ mod tests {
             json!([0, 1, 2].map(|place| &answers[place]["known_as"]))
         };
 
-        let mut draft = open(5, &steps).written_story();
+        let mut draft = written_story(&open(5, &steps));
         let mut first = draft.steps[0].question.as_ref().expect("it has one").answers[0].clone();
         first.text.clear();
         change(&mut draft, &|question| drop(question.answers.remove(0)));
@@ -357,7 +359,7 @@ mod tests {
         }
         assert_eq!(known_as(&draft), json!(["A single one", null, null]));
 
-        let mut draft = open(5, &steps).written_story();
+        let mut draft = written_story(&open(5, &steps));
         change(&mut draft, &|question| question.answers[0].text = "None".into());
         change(&mut draft, &|question| question.answers[2].text = "Two".into());
         assert_eq!(known_as(&draft), json!([null, "A single one", null]));

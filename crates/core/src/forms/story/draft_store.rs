@@ -5,6 +5,7 @@
 //! No entry is removed unless the user asks for that.
 
 use super::editor::StoryDraft;
+use super::unfinished::tells;
 use crate::base::read_json::read_json;
 use crate::scenario::JSON_BYTES_MAX;
 use crate::{Scenario, Session};
@@ -90,7 +91,7 @@ impl Entry {
             (run.seed, run.config, run.network, run.workload, run.disks, run.inputs, run.steps)
         };
         let same = |run: Scenario| planned(run) == planned(session.scenario());
-        session.tells(&self.draft)
+        tells(session, &self.draft)
             || self.run.as_ref().is_none_or(|json| Scenario::from_json(json).is_ok_and(same))
     }
 

@@ -1,6 +1,7 @@
 //! Makes a story of a stored draft and its run, and finds where the two may not fit.
 
-use super::editor::StoryDraft;
+use super::editor::{StoryDraft, has_settings_of_story, with_story};
+use super::unfinished::with_unfinished_story;
 use crate::session::Session;
 use crate::{Error, Scenario};
 
@@ -24,15 +25,15 @@ pub fn open_draft(run: Scenario, draft: &StoryDraft) -> Result<OpenedDraft, Erro
     let mut session = Session::open(run)?;
     // Until a long run is open, it shows its trunk and not the branch of the story.
     while session.work(u32::MAX) {}
-    let (scenario, unfinished) = match session.with_story(draft) {
+    let (scenario, unfinished) = match with_story(&session, draft) {
         Ok(scenario) => (scenario, None),
-        Err(missing) => (session.with_unfinished_story(draft)?, Some(missing)),
+        Err(missing) => (with_unfinished_story(&session, draft)?, Some(missing)),
     };
     let knows_settings = !draft.steps.is_empty() && !draft.settings.is_empty();
     Ok(OpenedDraft {
         scenario,
         unfinished,
-        has_other_settings: knows_settings && !session.has_settings_of_story(&draft.settings),
+        has_other_settings: knows_settings && !has_settings_of_story(&session, &draft.settings),
         step_of_other_branch: step_of_other_branch(&session, draft),
     })
 }

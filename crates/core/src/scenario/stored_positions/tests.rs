@@ -1,4 +1,5 @@
 use super::*;
+use crate::run::positions;
 use crate::sources::link;
 use crate::{Command, Counting, Input, ScheduledInput, Session, protocols};
 use faultline_kernel::{NodeId, Time};
@@ -40,7 +41,7 @@ fn a_link_counts_steps_and_a_file_events_and_both_open_the_same_run() {
         assert!(!["\"after\"", "\"events\"", "counting"].iter().any(|key| link_json.contains(key)));
         for stored in [file.clone(), linked] {
             let trunk = stored.current_branch().expect("it is valid");
-            assert_eq!(trunk.difference_to_saved_run(), Ok(None), "{}", about.id);
+            assert_eq!(positions::difference_to_saved_run(&trunk), Ok(None), "{}", about.id);
             let again = opened(stored);
             assert_eq!((again.moment(), again.notice()), (session.moment(), None), "{}", about.id);
             assert_eq!(again.scenario(), file, "{}", about.id);
@@ -73,7 +74,9 @@ fn the_user_is_told_once_of_another_version_or_check_until_the_reader_acts() {
         (Scenario { version: 1, ..saved.clone() }, "its run is the same"),
         (Scenario { version: 1, check: wrong, ..saved }, "its run is different"),
     ] {
-        let said = scenario.difference_to_saved_run().expect("it is valid").expect("it differs");
+        let said = positions::difference_to_saved_run(&scenario)
+            .expect("it is valid")
+            .expect("it differs");
         assert_eq!(said.matches(says).count(), 1, "{said}");
         let mut session = opened(scenario);
         apply(&mut session, [Command::Play]);

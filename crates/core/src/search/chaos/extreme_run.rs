@@ -7,6 +7,7 @@
 use super::random_run_hooks::{RandomRunHooks, needs_synchrony, promises_linearizability};
 use super::random_scenario::randomize_knobs;
 use super::{FaultMix, below, chaos_with, extreme_inputs, random_scenario, with_clients};
+use crate::analysis::client_history;
 use crate::catalogue::protocol_catalogue;
 use crate::scenario::INPUTS_MAX;
 use crate::{BrokenProperty, Error, HeadlessRun, Input, Scenario, Shrinker};
@@ -123,7 +124,7 @@ impl ExtremeRun {
             run.record_clients();
         }
         let broken = match run.first_broken(self.scenario.default_end())? {
-            None if self.checks_history => run.check_clients(CHECKER_STEPS_MAX)?,
+            None if self.checks_history => client_history::check_clients(&run, CHECKER_STEPS_MAX)?,
             broken => broken,
         };
         let finding = match broken {

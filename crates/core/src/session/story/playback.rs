@@ -1,6 +1,7 @@
 //! Following the story of a run: it stops at each step, waits for answers, and ends with the last
 //! step.
 
+use crate::run::expectation_check;
 use crate::scenario::TIME_MAX;
 use crate::scenario::expectation::Expectation;
 use crate::scenario::story::{Question, Step};
@@ -228,7 +229,8 @@ impl Session {
         self.revision += 1;
         let (about, now) = (self.protocol.about, self.cursor.time);
         let play = &self.branch_runs[self.current].play;
-        let comes_true = |expected: &Expectation| expected.why_unmet(about, play).is_none();
+        let comes_true =
+            |expected: &Expectation| expectation_check::why_unmet(expected, about, play).is_none();
         let right_answer = |question: &Question| question.right_answer(comes_true);
         self.playing &= self.story.arrive(now, right_answer);
         self.playing &= self.plays_through() || self.move_here().is_none();

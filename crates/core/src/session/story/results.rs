@@ -3,6 +3,7 @@
 
 use super::progress::StoryProgress;
 use crate::base::scene::Moment;
+use crate::run::expectation_check;
 use crate::scenario::TIME_MAX;
 use crate::scenario::story::Question;
 use crate::session::Session;
@@ -65,7 +66,7 @@ impl Reading<'_> {
 }
 
 impl Session {
-    /// A number that changes when [`Session::story_result`] does. It is 0 as long as the reader has
+    /// A number that changes when `story_result::of_session` does. It is 0 as long as the reader has
     /// achieved nothing.
     #[must_use]
     pub fn results_revision(&self) -> u32 {
@@ -99,7 +100,9 @@ impl Session {
     /// Which answer is right, once [`Self::reading`] has reached the moment that decides it.
     pub(crate) fn right_answer(&self, question: &Question) -> usize {
         let trunk = &self.branch_runs[0].play;
-        question.right_answer(|expected| expected.why_unmet(self.about(), trunk).is_none())
+        question.right_answer(|expected| {
+            expectation_check::why_unmet(expected, self.about(), trunk).is_none()
+        })
     }
 
     /// Keeps the interventions up to this moment as the solution of a step's task.

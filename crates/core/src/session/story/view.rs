@@ -4,7 +4,7 @@ use super::progress::{AnswerState, StoryProgress};
 use crate::Scenario;
 use crate::base::panels_and_rows::LibraryRow;
 use crate::catalogue::words::{say, translated};
-use crate::scenario::story::{PossibleOutcome, Question, Step};
+use crate::scenario::story::{Question, Step};
 use crate::session::Session;
 use crate::sources::library;
 use faultline_kernel::Time;
@@ -77,13 +77,6 @@ pub struct ExerciseView {
     pub interventions_left: Option<usize>,
     /// Whether it is done.
     pub done: bool,
-}
-
-impl Question {
-    /// An answer in the language of its question. Another story may have the same short answer.
-    pub(crate) fn shown<'a>(&self, answer: &'a PossibleOutcome) -> &'a str {
-        if translated(&self.text) == self.text { &answer.text } else { translated(&answer.text) }
-    }
 }
 
 impl StoryProgress {

@@ -22,7 +22,7 @@ pub use faultline_script::{Continuation, LineEdit, LineKind, OutlineLine, first_
 pub use faultline_script::{Substance, substance};
 pub use replay::replayed;
 pub use rewording::reworded;
-pub use stored::{enable_player, enable_player_without_advice, has_player};
+pub use stored::{enable_player, enable_player_without_advice, has_graded_task, has_player};
 
 use crate::catalogue::protocol_names;
 use crate::sources::scenario_file::diagrams;

@@ -126,16 +126,14 @@ fn with_setting(text: &str, knob: &str, value: u64) -> Result<Scenario, Error> {
     play(&faultline_script::with_setting(&TheLab, text, knob, value).unwrap_or_default())
 }
 
-impl Scenario {
-    /// Whether a step has a task that a receipt can prove solved. One with a slider is solved in
-    /// another run, so it does not count in a course.
-    #[must_use]
-    pub fn has_graded_task(&self, step: usize) -> bool {
-        let has_slider = |(player, text): (&Player, &str)| (player.plan)(text).slider.is_some();
-        self.steps.get(step).is_some_and(|step| step.exercise.is_some())
-            && !(self.has_open_task(step)
-                && player().ok().zip(self.script()).is_some_and(has_slider))
-    }
+/// Whether a step has a task that a receipt can prove solved. One with a slider is solved in
+/// another run, so it does not count in a course.
+#[must_use]
+pub fn has_graded_task(scenario: &Scenario, step: usize) -> bool {
+    let has_slider = |(player, text): (&Player, &str)| (player.plan)(text).slider.is_some();
+    scenario.steps.get(step).is_some_and(|step| step.exercise.is_some())
+        && !(scenario.has_open_task(step)
+            && player().ok().zip(scenario.script()).is_some_and(has_slider))
 }
 
 fn read_readable(written: &str) -> Result<Scenario, Error> {

@@ -14,7 +14,7 @@ use crate::problem::{Given, Item, Kind, Layout, Part, Problem};
 use faultline_core::check::{History, LineKind, Verdict, check};
 use faultline_core::lower_views::{self, lay_out_operations};
 use faultline_core::picture::Colour;
-use faultline_core::{Error, HeadlessRun, Time};
+use faultline_core::{Error, HeadlessRun, Time, client_history};
 use serde::Serialize;
 use serde_json::json;
 
@@ -127,7 +127,7 @@ fn script(history: &[Operation]) -> Result<Script, Error> {
 
 /// Gives the checker the history of the run, with each value in turn as the result of one read.
 fn allowed_results(run: &HeadlessRun, read_end_ms: u64) -> Result<Vec<u64>, Error> {
-    let (model, mut lines) = run.history();
+    let (model, mut lines) = client_history::of_run(run);
     let time_ms = |event| run.log().get(event).map(|record| record.time.0 / 1_000);
     let response = lines
         .iter()

@@ -8,6 +8,7 @@ mod work;
 use crate::support::random_commands::settle;
 use crate::support::reading::{at_step, intervene, watch};
 use faultline_lab::course::{Course, Item, Progress, StoryResult};
+use faultline_lab::results::story_result;
 use faultline_lab::tour::Tour;
 use faultline_lab::{Command, Session, script};
 
@@ -90,7 +91,7 @@ fn perfect_result(tour: Tour, index: usize) -> StoryResult {
         }
         watch(&mut session);
     }
-    let mut result = session.story_result().unwrap();
+    let mut result = story_result::of_session(&session).unwrap();
     result.questions.iter_mut().for_each(|question| question.chosen = question.right);
     result
 }

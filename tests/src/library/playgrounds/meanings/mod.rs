@@ -16,7 +16,7 @@ use super::file_of;
 use crate::parallel::for_each_on_all_cores;
 use crate::support::iterations::{IS_FULL, all_iterations, print_result};
 use faultline_kernel::playground::Sentence;
-use faultline_lab::{HeadlessRun, Scenario};
+use faultline_lab::{HeadlessRun, Scenario, playground};
 use faultline_sim::{EventKind, Run};
 use said::{Said, copy_at};
 use std::collections::{BTreeMap, BTreeSet};
@@ -121,7 +121,7 @@ impl Subject {
             } else if ![EventKind::Note, EventKind::Saved, EventKind::Lost].into_iter().any(has) {
                 continue;
             }
-            let sentences = run.playground().expect("it has one").sentences;
+            let sentences = playground::playground_at_end(&run).expect("it has one").sentences;
             let facts = Facts::of(scenario, run.run());
             let is_new = |it: &&Sentence| shown.iter().all(|old| old.phrase != it.phrase);
             for sentence in sentences.iter().filter(is_new) {
@@ -131,7 +131,7 @@ impl Subject {
                 tally.record(&name, &said, self.verdict(&said).and(claims));
             }
             shown = sentences;
-            for outcome in run.outcomes() {
+            for outcome in playground::outcomes_of(&run) {
                 if !told.contains(&outcome) {
                     self.check_outcome(&name, run.run(), &outcome, &mut tally);
                     told.push(outcome);

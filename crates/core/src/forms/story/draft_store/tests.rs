@@ -1,6 +1,7 @@
 //! Tabs that share a storage.
 
 use super::*;
+use crate::forms::story::editor::written_story;
 use crate::session::story::tests::{STORY, apply, open};
 use crate::{Command, Input};
 use faultline_kernel::NodeId;
@@ -47,7 +48,7 @@ type Tab<'a> = DraftStore<&'a Browser>;
 
 /// Gives the story of the run a title. Returns whether that has made a second draft.
 fn write(tab: &mut Tab<'_>, session: &Session, number: u32, title: &str) -> bool {
-    let draft = StoryDraft { title: title.to_owned(), ..session.written_story() };
+    let draft = StoryDraft { title: title.to_owned(), ..written_story(session) };
     tab.keep(&draft, RunOfDraft { session, number })
 }
 
