@@ -101,7 +101,7 @@ slowTest("it can be changed, moved and removed, and no promise is left waiting",
 
 slowTest("a file opens however it was saved, and its answers reach the page", async (t) => {
   const windows = Buffer.from(`\ufeff${STORY.replaceAll("\n", "\r\n")}`, "utf16le");
-  const files = { "little.toml": windows, "big.toml": Buffer.from(windows).swap16().subarray(2) };
+  const files = { "little.toml": windows, "big.toml": Buffer.from(windows).swap16() };
   const { page, lab, hear, pageErrors } = await open(t, `
     <fault-line src="little.toml" t="225"></fault-line><fault-line src="big.toml"></fault-line>`,
   { files });

@@ -2,13 +2,11 @@
 
 use crate::out::{CliError, Out};
 use crate::row_format::{ExistingRow, RowFormat};
+use encoding_rs::UTF_8;
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::fs::{self, File, OpenOptions};
 use std::io::{self, BufWriter, Write};
-
-/// How a file in UTF-16 begins, which is what `>` writes in Windows PowerShell.
-const UTF_16_MARKS: [&[u8]; 2] = [b"\xff\xfe", b"\xfe\xff"];
 
 /// Writes rows one after the other.
 pub(crate) struct RowOutput<'o> {
@@ -131,13 +129,13 @@ fn continue_file(name: &str, kept: &Kept) -> io::Result<File> {
 /// Reads a file that is to be continued. Its last line has no end if the sweep was stopped while it
 /// wrote it, or if an editor has saved it so.
 fn read_rows(bytes: &[u8], format: &RowFormat) -> Result<Kept, String> {
-    if UTF_16_MARKS.iter().any(|mark| bytes.starts_with(mark)) {
+    let (text, encoding, _) = UTF_8.decode(bytes);
+    // Rows are appended in UTF-8, but `>` in Windows PowerShell writes UTF-16.
+    if encoding != UTF_8 {
         return Err("it is in UTF-16; save it as UTF-8 to continue it".into());
     }
     let whole = bytes.iter().rposition(|byte| *byte == b'\n').map_or(0, |end| end + 1);
-    let text = String::from_utf8_lossy(bytes);
-    let text = text.strip_prefix('\u{feff}').unwrap_or(&text);
-    let (whole_lines, last_line) = text.rsplit_once('\n').unwrap_or(("", text));
+    let (whole_lines, last_line) = text.rsplit_once('\n').unwrap_or(("", &text));
     let lines = whole_lines.lines().map(str::trim_end);
     let mut lines = (1..).zip(lines).filter(|(_, line)| !line.is_empty());
     if let Some(header) = format.header() {

@@ -68,7 +68,7 @@ pub use base::scene::{
     SceneNode,
 };
 pub use base::sort::sorted_by_key;
-pub use base::text_encoding::decode_text;
+pub use base::text_encoding::{decode_text, likely_encoding};
 pub use base::unknown_names::nearest_first;
 pub use catalogue::protocol_catalogue::load as load_protocol;
 pub use export::catalogue_listing::{

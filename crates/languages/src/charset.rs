@@ -7,35 +7,26 @@ use faultline_lab::decode_text;
 use std::borrow::Cow;
 use yore::{CodePage, code_pages};
 
-/// A file in another charset does not have so many multibyte characters of UTF-8 by chance.
-const UTF_8_CHARACTERS_MIN: usize = 8;
-
 /// Reads the bytes of a PO file. If it has a byte order mark or names no charset, it is decoded
 /// like any other text file.
 ///
 /// # Errors
 /// If its charset is not supported, if a text is not in that charset, or as [`po::read`].
 pub fn read_po(bytes: &[u8]) -> Result<File, String> {
-    let Some(name) = declared_name(bytes) else {
+    let (None, Some(name)) = (Encoding::for_bom(bytes), declared_name(bytes)) else {
         return po::read(&decode_text(bytes).map_err(|error| error.to_string())?);
     };
-    match (Charset::named(&name), str::from_utf8(bytes)) {
-        (Some(charset), Ok(text)) if charset.is_outdated_for(text) => po::read(text),
-        (Some(charset), _) => {
-            let decode = |bytes: &[u8]| {
-                let (text, is_lossy) = charset.decode(bytes);
-                (!is_lossy).then(|| text.into_owned())
-            };
-            let (text, is_lossy) = charset.decode(bytes);
-            let mut parser = Parser::new(&text, &decode);
-            parser.is_lossy = is_lossy;
-            po::read_all(parser)
-        }
-        (None, Ok(text)) => po::read(text),
-        (None, Err(_)) => Err(format!(
-            "the charset {name:.40} is not supported; convert the file with msgconv -t UTF-8"
-        )),
-    }
+    let charset = Charset::named(&name).ok_or_else(|| {
+        format!("the charset {name:.40} is not supported; convert the file with msgconv -t UTF-8")
+    })?;
+    let decode_escapes = |bytes: &[u8]| {
+        let (text, is_lossy) = charset.decode(bytes);
+        (!is_lossy).then(|| text.into_owned())
+    };
+    let (text, is_lossy) = charset.decode(bytes);
+    let mut parser = Parser::new(&text, &decode_escapes);
+    parser.is_lossy = is_lossy;
+    po::read_all(parser)
 }
 
 /// The charset in the header, in capitals. ASCII and the placeholder of a template name none.
@@ -98,17 +89,6 @@ impl Charset {
             Self::Dos(page) => (page.decode_lossy(bytes), page.decode(bytes).is_err()),
         }
     }
-
-    /// Whether an editor has saved the file as UTF-8 and left this charset in its header. Being
-    /// valid UTF-8 does not prove that: “ÓŻ” in ISO-8859-2 and “目录” in GBK are valid too.
-    fn is_outdated_for(self, text: &str) -> bool {
-        let mut letters = text.chars().filter(|letter| !letter.is_ascii());
-        let is_multibyte = matches!(self, Self::Web(encoding) if !encoding.is_single_byte());
-        let is_latin_or_sign = |it| matches!(it, '\u{a0}'..'\u{180}' | '\u{2000}'..'\u{2200}');
-        letters.clone().nth(UTF_8_CHARACTERS_MIN - 1).is_some()
-            || (!is_multibyte && letters.any(is_latin_or_sign))
-            || self.decode(text.as_bytes()).1
-    }
 }
 
 #[cfg(test)]
@@ -129,7 +109,7 @@ mod tests {
             ("ISO-8859-2", &b"Podr\xf3\xbf"[..], "Podróż"),
             ("iso_8859-2", b"PODR\xd3\xaf", "PODRÓŻ"),
             ("latin-2", br"Podr\363\xbf", "Podróż"),
-            ("ISO-8859-2", "Podróż".as_bytes(), "Podróż"),
+            ("utf8", "Podróż".as_bytes(), "Podróż"),
             ("CHARSET", "Podróż".as_bytes(), "Podróż"),
             ("ISO-8859-15", b"\xa4", "€"),
             ("KOI8-R", b"\xc4\xc1", "да"),
@@ -142,6 +122,12 @@ mod tests {
         ] {
             assert_eq!(translation(charset, bytes).as_deref(), Ok(text), "{charset}");
         }
+    }
+
+    #[test]
+    fn a_byte_order_mark_overrules_the_header() {
+        let file = "\u{feff}msgid \"\" msgstr \"charset=ISO-8859-2\" msgid \"a\" msgstr \"ż\"";
+        assert_eq!(read_po(file.as_bytes()).expect("it is UTF-8").entries[0].translation, "ż");
     }
 
     #[test]

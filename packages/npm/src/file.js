@@ -7,14 +7,13 @@ import { FaultLineError } from "./error.js";
 const FILE_BYTES_MAX = 2 * 1_048_576 + 2;
 
 /**
- * The text of a file in UTF-8 or UTF-16, with or without a byte order mark.
+ * The text of a file in UTF-8, or in UTF-16 if its byte order mark says so. The message `load`
+ * takes only text, and the frame may be of another release, so it cannot be given the bytes.
  * @param {Uint8Array} bytes
  */
 function decode(bytes) {
-  const [first, second] = bytes;
-  const isLittle = (first === 0xff && second === 0xfe) || second === 0;
-  const isBig = (first === 0xfe && second === 0xff) || first === 0;
-  const encoding = isLittle ? "utf-16le" : isBig ? "utf-16be" : "utf-8";
+  const mark = (bytes[0] << 8) | bytes[1];
+  const encoding = mark === 0xfffe ? "utf-16le" : mark === 0xfeff ? "utf-16be" : "utf-8";
   return new TextDecoder(encoding, { fatal: true }).decode(bytes);
 }
 

@@ -188,7 +188,7 @@ fn hostile_scenario_files_are_read_or_refused() {
     files.extend([library_text().replace("\":", "”\u{a0}:"), as_mailed("#p=echo&seed=7", 0)]);
     let read = |text: &str| {
         let bytes: Vec<u8> = match text.len() % 8 {
-            0 => text.encode_utf16().flat_map(u16::to_le_bytes).collect(),
+            0 => format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect(),
             1 => text.chars().map(|letter| u32::from(letter).to_le_bytes()[0]).collect(),
             _ => text.into(),
         };

@@ -4,7 +4,8 @@ use super::PICTURES;
 use super::pages::Page;
 use super::tree::tokens;
 use crate::out::CliError;
-use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
+use encoding_rs::{Encoding, UTF_16BE, UTF_16LE};
+use faultline_lab::likely_encoding;
 use html5gum::{StartTag, Token};
 use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
 use std::borrow::Cow;
@@ -91,9 +92,8 @@ impl Head {
         }
         let earlier = earlier.unwrap_or(end..end);
         let offset = |units: usize| start + units * unit_bytes;
-        let guessed = || if str::from_utf8(page).is_ok() { UTF_8 } else { WINDOWS_1252 };
         Self {
-            encoding: marked.or(declared).unwrap_or_else(guessed),
+            encoding: marked.or(declared).unwrap_or_else(|| likely_encoding(page)),
             declares_encoding: marked.or(declared).is_some(),
             policies,
             is_whole_page,

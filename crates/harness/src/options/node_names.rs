@@ -1,6 +1,7 @@
 //! The names that `--node`, `--nodes` and `--nodes-file` give the nodes.
 
 use super::NODE_COUNT_MAX;
+use encoding_rs::UTF_8;
 use faultline_foreign::{ServiceKind, excerpt};
 use std::fs::File;
 use std::io::Read;
@@ -40,12 +41,8 @@ pub(super) fn read_file(path: &str) -> Result<String, String> {
     if bytes.len() as u64 > FILE_BYTES_MAX {
         return Err(format!("{path} has more than {FILE_BYTES_MAX} bytes; list one name a line"));
     }
-    // PowerShell writes UTF-16.
-    if let Some(rest) = bytes.strip_prefix(b"\xff\xfe") {
-        let units = rest.as_chunks().0.iter().map(|pair| u16::from_le_bytes(*pair));
-        return Ok(String::from_utf16_lossy(&units.collect::<Vec<_>>()));
-    }
-    Ok(String::from_utf8_lossy(&bytes).trim_start_matches('\u{feff}').to_owned())
+    // Names are ASCII, so only a byte order mark matters, such as that of PowerShell's UTF-16.
+    Ok(UTF_8.decode(&bytes).0.into_owned())
 }
 
 /// A name goes into messages and into the name of a log without any escaping.

@@ -3,7 +3,6 @@
 use super::headings::{Column, columns_of};
 use super::submitter::is_anonymous;
 use csv_core::{ReadFieldResult, ReaderBuilder};
-use encoding_rs::{BIG5, EUC_KR, GBK, SHIFT_JIS, WINDOWS_1250, WINDOWS_1251, WINDOWS_1254};
 use faultline_core::{Error, decode_text};
 use std::collections::BTreeSet;
 
@@ -50,7 +49,7 @@ struct HeadingRow {
 impl Table {
     /// Reads at most `rows_max` rows below the headings.
     pub(super) fn read(bytes: &[u8], rows_max: usize) -> Result<Self, Error> {
-        let text = decode(bytes)?;
+        let text = decode_text(bytes)?;
         let mut table = match HeadingRow::find(&text) {
             Some(found) => Self::below(&found, &text, rows_max),
             None => Self::without_known_headings(&text, rows_max),
@@ -161,36 +160,14 @@ impl HeadingRow {
                 // A student's row may contain a word such as “Student”.
                 let may_be_data = columns.len() < 2 || row.cells.iter().any(|it| looks_like_id(it));
                 let rank = (names_ids, known);
-                if (names_ids || !may_be_data) && rank > Self::rank_of(best.as_ref()) {
+                let best_rank = best.as_ref().map(|found| found.rank).unwrap_or_default();
+                if (names_ids || !may_be_data) && rank > best_rank {
                     best = Some(Self { rank, delimiter, index, row });
                 }
             }
         }
         best
     }
-
-    fn rank_of(found: Option<&Self>) -> (bool, usize) {
-        found.map(|found| found.rank).unwrap_or_default()
-    }
-}
-
-/// Excel saves CSV in the code page of its language. One of those is used only if it makes more
-/// headings understood, so it is never a blind guess.
-fn decode(bytes: &[u8]) -> Result<String, Error> {
-    let mut best = decode_text(bytes);
-    if str::from_utf8(bytes).is_ok() || bytes.contains(&0) {
-        return best;
-    }
-    let rank = |text: &str| HeadingRow::rank_of(HeadingRow::find(text).as_ref());
-    let mut best_rank = rank(best.as_deref().unwrap_or(&String::from_utf8_lossy(bytes)));
-    for encoding in [GBK, BIG5, SHIFT_JIS, EUC_KR, WINDOWS_1250, WINDOWS_1251, WINDOWS_1254] {
-        if let Some(text) = encoding.decode_without_bom_handling_and_without_replacement(bytes)
-            && rank(&text) > best_rank
-        {
-            (best_rank, best) = (rank(&text), Ok(text.into_owned()));
-        }
-    }
-    best
 }
 
 fn looks_like_id(cell: &str) -> bool {

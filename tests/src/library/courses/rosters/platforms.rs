@@ -49,7 +49,7 @@ fn every_platform_and_language_gives_the_table_of_a_plain_roster() {
 }
 
 #[test]
-fn a_code_page_is_recognised_by_its_headings() {
+fn the_code_page_of_a_short_roster_is_recognised() {
     for (bytes, name) in [
         (&b"\xd0\xd5\xc3\xfb,\xd1\xa7\xba\xc5\n\xd5\xc5\xc8\xfd,701"[..], "张三"),
         (&b"\xa9m\xa6W,\xbe\xc7\xb8\xb9\n\xb1i\xa4T,701"[..], "張三"),
@@ -57,6 +57,7 @@ fn a_code_page_is_recognised_by_its_headings() {
         (&b"\xbc\xba\xb8\xed,\xc7\xd0\xb9\xf8\n\xb1\xe8\xb9\xce,701"[..], "김민"),
         (&b"\xd4\xc8\xce,id\n\xc0\xed\xed\xe0,701"[..], "Анна"),
         (&b"name,id\n\xd8stby,701"[..], "Østby"),
+        (&b"name,id\nH\xe9l\xe8ne,701"[..], "Hélène"),
     ] {
         assert_eq!(super::Roster::from_bytes(bytes).expect(name).students(), [name]);
     }
