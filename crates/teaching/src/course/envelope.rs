@@ -12,7 +12,7 @@
 //! The text around it may be HTML or only look like that, so it is read in several ways. The
 //! checksum says which one was right.
 
-use super::mail::decoded_parts;
+use super::mail::{decoded_parts, from_quoted};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD_NO_PAD;
 use faultline_core::internal::parse;
@@ -20,7 +20,7 @@ use faultline_core::internal::quoted;
 use faultline_core::{Error, decode_text};
 use miniz_oxide::deflate::compress_to_vec_zlib;
 use miniz_oxide::inflate::decompress_to_vec_zlib_with_limit;
-use percent_encoding::percent_decode_str;
+use percent_encoding::percent_decode;
 use serde_json::Value;
 
 /// How many bytes a file or text may have.
@@ -225,15 +225,13 @@ fn letters(text: &str, reading: Reading) -> String {
         return text.bytes().filter(is_base64).map(char::from).collect();
     }
     // Quoted-printable may break a line anywhere, also within a tag.
-    let text = text.replace("=\r\n", "").replace("=\n", "");
-    let text = percent_decode_str(&text).decode_utf8_lossy();
-    let mut letters = String::with_capacity(text.len());
-    let mut rest = text.as_bytes();
+    let bytes: Vec<u8> = percent_decode(&from_quoted(text)).collect();
+    let mut letters = String::with_capacity(bytes.len());
+    let mut rest = &bytes[..];
     while let [first, after @ ..] = rest {
         let (letter, length) = match first {
             b'<' if reading == Reading::Marked => (None, tag_length(after)),
             b'&' => entity(after),
-            b'=' => quoted_byte(after),
             b'\\' => (None, escape_length(after)),
             _ => (Some(*first), 0),
         };
@@ -263,11 +261,6 @@ fn entity(after: &[u8]) -> (Option<u8>, usize) {
         _ => None,
     };
     (letter, end + 1)
-}
-
-fn quoted_byte(after: &[u8]) -> (Option<u8>, usize) {
-    let letter = after.get(..2).and_then(|digits| byte(digits, 16));
-    (letter, if letter.is_some() { 2 } else { 0 })
 }
 
 /// The length of what follows a backslash: `par` in RTF, `n` or `r` in a string of JSON.

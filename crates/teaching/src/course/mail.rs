@@ -3,7 +3,7 @@
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD_NO_PAD;
 use faultline_core::decode_text;
-use percent_encoding::percent_decode_str;
+use quoted_printable::ParseMode;
 
 const HEADER: &str = "content-transfer-encoding:";
 
@@ -18,10 +18,12 @@ pub(super) fn decoded_parts(mail: &str) -> Vec<String> {
         let body = mail[part].lines().map(str::trim_end).skip_while(|line| !line.is_empty());
         if encoding.starts_with("base64") {
             decode_text(&from_base64(body)?).ok()
-        } else {
+        } else if encoding.starts_with("quoted-printable") {
             // Headers of the next part follow, which may be in another encoding of characters.
-            let bytes = encoding.starts_with("quoted-printable").then(|| from_quoted(body))?;
+            let bytes = from_quoted(&body.collect::<Vec<_>>().join("\n"));
             Some(String::from_utf8_lossy(&bytes).into_owned())
+        } else {
+            None
         }
     };
     starts.windows(2).filter_map(decode).collect()
@@ -34,7 +36,7 @@ fn from_base64<'a>(lines: impl Iterator<Item = &'a str>) -> Option<Vec<u8>> {
     STANDARD_NO_PAD.decode(packed.trim_end_matches('=')).ok()
 }
 
-fn from_quoted<'a>(lines: impl Iterator<Item = &'a str>) -> Vec<u8> {
-    let joined = lines.flat_map(|it| it.strip_suffix('=').map_or([it, "\n"], |start| [start, ""]));
-    percent_decode_str(&joined.collect::<String>().replace('%', "%25").replace('=', "%")).collect()
+/// Decodes quoted-printable. What is no escape stays, and what is not ASCII is left out.
+pub(super) fn from_quoted(text: &str) -> Vec<u8> {
+    quoted_printable::decode(text, ParseMode::Robust).expect("only the strict mode has errors")
 }

@@ -118,6 +118,17 @@ fn a_link_that_mail_has_touched_opens_the_same_run() {
 }
 
 #[test]
+fn only_the_parameters_in_quoted_printable_are_decoded() {
+    for text in [
+        "#p=3Dcache&t=3D500",
+        "#p=3Dcache&t=500",
+        "=E2=80=9Chttps://example.org/#p=3Dcache&t=3D500=E2=80=9D=20",
+    ] {
+        assert_eq!(clean(text).as_deref(), Ok("p=cache&t=500"), "{text}");
+    }
+}
+
+#[test]
 fn a_link_may_be_broken_anywhere() {
     for fragment in ["p=paxos&scene=none&seed=2042", &record()] {
         let expected = decode(fragment).expect("it is clean");

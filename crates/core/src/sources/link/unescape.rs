@@ -2,6 +2,7 @@
 
 use super::PARAMETERS;
 use percent_encoding::percent_decode_str;
+use quoted_printable::ParseMode;
 
 /// How often a link may have been encoded.
 const LAYERS_MAX: usize = 4;
@@ -20,19 +21,6 @@ const MARKUP: [(&str, &str); 12] = [
     ("<wbr>", ""),
     ("<br>", " "),
     ("<br/>", " "),
-];
-
-/// The same for quoted-printable (RFC 2045, section 6.7). `=3D` is last: it makes new `=`.
-const QUOTED_PRINTABLE: [(&str, &str); 9] = [
-    ("=E2=80=8B", ""),
-    ("=C2=AD", ""),
-    ("=C2=A0", " "),
-    ("=0D", " "),
-    ("=0A", " "),
-    ("=20", " "),
-    ("=23", "#"),
-    ("=26", "&"),
-    ("=3D", "="),
 ];
 
 /// Version 3 of Proofpoint's URL Defense writes `*` for `#`, and ends the address with `__;`.
@@ -55,7 +43,7 @@ pub(super) fn unescape(text: &str) -> String {
     }
     let mut text = join_lines(&without_markup(text));
     if is_quoted_printable(&text) {
-        text = replace_all(&text, &QUOTED_PRINTABLE);
+        text = from_quoted_printable(&text);
     }
     if text.contains("/v2/url?u=") {
         // Version 2 of URL Defense writes `-` for `%`.
@@ -104,6 +92,19 @@ fn is_quoted_printable(text: &str) -> bool {
     let fragment = text.split_once('#').map_or(text, |(_, fragment)| fragment);
     let is_first = fragment.split_once('=').is_some_and(|(_, value)| value.starts_with("3D"));
     is_first || text.split("=3D").nth(2).is_some()
+}
+
+/// Decodes the parameters that are in quoted-printable (RFC 2045, section 6.7). In one that was
+/// added later, or that follows a record which only begins with `3D`, `t=500` is no escape.
+fn from_quoted_printable(text: &str) -> String {
+    let mut bytes = Vec::with_capacity(text.len());
+    for part in text.split_inclusive(['#', '&']) {
+        match quoted_printable::decode(part, ParseMode::Robust) {
+            Ok(decoded) if part.contains("=3D") => bytes.extend(decoded),
+            _ => bytes.extend(part.bytes()),
+        }
+    }
+    String::from_utf8_lossy(&bytes).into_owned()
 }
 
 /// Makes one space of each gap, and removes what cannot be seen.
