@@ -2,6 +2,7 @@
 
 use super::keys::{Key, mentions_fault, plain};
 use faultline_core::internal::{is_dash, is_invisible};
+use percent_encoding::{percent_decode_str, percent_encode_byte};
 
 /// What a cell shows if it is known to hold nothing.
 pub(crate) const NOTHING: &str = "–";
@@ -134,7 +135,7 @@ fn with_escapes(text: &str, is_reserved: bool) -> String {
         {
             word += &letter;
         } else {
-            word.extend(letter.bytes().map(|byte| format!("%{byte:02X}")));
+            word.extend(letter.bytes().map(percent_encode_byte));
         }
     }
     word
@@ -142,12 +143,5 @@ fn with_escapes(text: &str, is_reserved: bool) -> String {
 
 /// Undoes [`escaped`].
 pub(super) fn unescaped(word: &str) -> String {
-    let mut parts = word.split('%');
-    let mut bytes = Vec::from(parts.next().unwrap_or_default());
-    for part in parts {
-        let byte = part.get(..2).and_then(|digits| u8::from_str_radix(digits, 16).ok());
-        bytes.push(byte.unwrap_or(b'%'));
-        bytes.extend(part.bytes().skip(if byte.is_some() { 2 } else { 0 }));
-    }
-    String::from_utf8(bytes).unwrap_or_else(|_| word.to_owned())
+    String::from_utf8(percent_decode_str(word).collect()).unwrap_or_else(|_| word.to_owned())
 }

@@ -1,7 +1,6 @@
 //! Whether the run really answers a question of its story. An answer is right if no other is, so a
 //! mistake in a condition would otherwise make a wrong answer right.
 
-use crate::base::unknown_names::distance;
 use crate::catalogue::words;
 use crate::run::{event_text, expectation_check, stored_values};
 use crate::scenario::expectation::{Expectation, Kind, ROLE};
@@ -73,5 +72,5 @@ fn nearly_match(one: &str, other: &str) -> bool {
     let is_word = |text: &str| {
         text.chars().all(char::is_alphabetic) && text.chars().count() >= SLIP_CHARS_MIN
     };
-    one == other || is_word(&one) && is_word(&other) && distance(&one, &other) == 1
+    one == other || is_word(&one) && is_word(&other) && strsim::osa_distance(&one, &other) == 1
 }
