@@ -95,6 +95,20 @@ fn a_real_difference_is_told_from_noise() {
 }
 
 #[test]
+fn a_value_that_violates_a_property_is_not_ranked() {
+    let flawed = open(&library_scenario("paxos", "ignored-report").expect("it exists"));
+    let comparison = compared(&flawed, "compare.ignore_accepted.messages", 6);
+    let [sound, broken] = &comparison.chart().rows[..] else { panic!("it is a switch") };
+    assert!(sound.violations.is_empty() && !broken.violations.is_empty(), "{broken:?}");
+    let verdict = comparison.verdict();
+    let expected = format!(
+        "Some runs with “{}” violate a property, so they are not ranked. No run with “{}” does",
+        broken.label, sound.label,
+    );
+    assert!(verdict.starts_with(&expected) && !verdict.contains("Lowest"), "{verdict}");
+}
+
+#[test]
 fn violations_and_runs_without_a_result_are_shown() {
     let flawed = open(&library_scenario("paxos", "ignored-report").expect("it exists"));
     let chart = compared(&flawed, "compare.network-duplicates.broken..1.only", 4).chart();

@@ -86,11 +86,19 @@ fn groups_with<'a>(index: usize, samples: &[Sample<'a>]) -> Vec<Vec<Sample<'a>>>
 }
 
 impl Comparison {
-    /// The sample of a value, unless another value has fewer runs without a result. The runs that
+    /// The values that have a result: those that can win, and those that cannot, because they
+    /// violate a property where another value does not.
+    fn contenders_and_violators(&self) -> (Vec<&Series>, Vec<&Series>) {
+        let with_results = self.series.iter().filter(|it| it.sample().is_some());
+        let has_flawless = with_results.clone().any(Series::is_flawless);
+        with_results.partition(|it| it.is_flawless() || !has_flawless)
+    }
+
+    /// The sample of a value, unless a contender has fewer runs without a result. The runs that
     /// finish are the quick ones, so a mean that leaves more of them out would win by failing.
     pub(super) fn ranked<'a>(&self, series: &'a Series) -> Option<Sample<'a>> {
-        let with_results = self.series.iter().filter(|other| other.numbers().next().is_some());
-        let fewest = with_results.map(Series::unfinished).min()?;
+        let (contenders, _) = self.contenders_and_violators();
+        let fewest = contenders.into_iter().map(Series::unfinished).min()?;
         if series.unfinished() > fewest { None } else { series.sample() }
     }
 
@@ -108,8 +116,9 @@ impl Comparison {
     /// What the runs so far show, in a few sentences.
     #[must_use]
     pub fn verdict(&self) -> String {
+        let (contenders, violators) = self.contenders_and_violators();
         // Metrics are not negative, so their bits have their order.
-        let mut samples: Vec<_> = self.series.iter().filter_map(|it| self.ranked(it)).collect();
+        let mut samples: Vec<_> = contenders.iter().filter_map(|it| self.ranked(it)).collect();
         sort_by_rank(&mut samples, |sample| sample.mean.to_bits());
         let (Some(low), Some(high)) = (samples.first(), samples.last()) else {
             return say("compare-nothing", &[]);
@@ -118,11 +127,16 @@ impl Comparison {
         let mean = |sample: &Sample<'_>| ("mean", self.metric.format(sample.mean).into());
         let is_noise = |one: &Sample<'_>| samples.iter().all(|it| it.resembles(one, samples.len()));
         let mut sentences = Vec::from_iter(self.unfinished_runs());
-        let with_results = self.series.iter().filter_map(Series::sample).count();
-        if (2..with_results).contains(&samples.len()) {
+        if !violators.is_empty() {
+            let values = list(violators.iter().map(|it| &*it.label));
+            sentences.push(say("compare-violating", &[("values", values)]));
+        }
+        if (2..contenders.len()).contains(&samples.len()) {
             sentences.push(say("compare-ranked", &[("values", names(&samples))]));
         }
-        if with_results == 1 {
+        if contenders.len() == 1 && !violators.is_empty() {
+            sentences.push(say("compare-only-flawless", &[("values", names(&samples)), mean(low)]));
+        } else if contenders.len() == 1 {
             sentences.push(say("compare-only", &[("values", names(&samples))]));
         } else if samples.len() == 1 {
             sentences.push(say("compare-most-results", &[("values", names(&samples)), mean(low)]));
@@ -151,7 +165,7 @@ impl Comparison {
         if samples.iter().any(|sample| sample.count < RUNS_MIN) {
             sentences.push(say("compare-few", &[]));
         }
-        if self.series.iter().any(|it| !it.is_flawless()) {
+        if contenders.iter().any(|it| !it.is_flawless()) {
             sentences.push(say("compare-flawed", &[]));
         }
         sentences.join(" ")
