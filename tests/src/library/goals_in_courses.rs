@@ -42,6 +42,16 @@ fn record(session: &Session) -> Value {
 }
 
 #[test]
+fn starting_again_keeps_a_goal_only_if_another_course_has_it() {
+    let (course, reached) = (course(), noted(&two_leaders()));
+    let mut progress = reached.clone();
+    progress.forget(&course, &[&course.items()[0]]);
+    assert!(!progress.is_empty() && progress == reached);
+    progress.forget(&course, &[]);
+    assert!(progress.is_empty());
+}
+
+#[test]
 fn a_goal_stays_the_same_item_in_files_and_links() {
     let course = course();
     let item = &course.items()[0];

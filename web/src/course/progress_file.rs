@@ -3,7 +3,7 @@
 use super::files::NamedFile;
 use super::parts::{button, card, file_button, save};
 use super::screen::Visit;
-use super::shelf::OpenCourse;
+use super::shelf::{OpenCourse, shared_items};
 use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
@@ -139,7 +139,7 @@ fn view_forgetting(open: OpenCourse, close: Callback<()>) -> Html {
         if open.mode().is_practice() { "page-progress-forget" } else { "page-graded-forget" };
     let forget = close.reform(move |()| {
         progress::change(|progress| {
-            progress.forget(&open);
+            progress.forget(&open, &shared_items(&open));
             true
         });
     });

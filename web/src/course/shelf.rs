@@ -235,3 +235,11 @@ pub(super) fn remember(course: &Course) {
     let readable = Shelf::Opened.entries().into_iter().filter(|(_, entry)| entry.is_some());
     readable.skip(OPENED_MAX).for_each(|(id, _)| Shelf::Opened.remove(&id));
 }
+
+/// The items of a course that another of the opened courses has too.
+pub(super) fn shared_items(course: &Course) -> Vec<&Item> {
+    let others = Shelf::Opened.entries().into_iter().filter(|(id, _)| id != course.id());
+    let items = others.filter_map(|(_, entry)| entry).flat_map(|entry| entry.items);
+    let links: Vec<String> = items.map(|item| item.link).collect();
+    course.items().iter().filter(|item| links.contains(&item.link())).collect()
+}

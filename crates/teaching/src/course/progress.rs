@@ -106,7 +106,8 @@ impl Progress {
 
     /// Removes what was done in the items of a course. Graded answers stay, and so does all work
     /// in a story that has them from another course. Only a practice course removes its answers.
-    pub fn forget(&mut self, course: &Course) {
+    /// A program or a reached goal also stays if its item is `shared` with another course.
+    pub fn forget(&mut self, course: &Course, shared: &[&Item]) {
         let is_practice = course.mode().is_practice();
         let own_variant = self.variant_key(course.id());
         for key in course.record_keys() {
@@ -115,7 +116,9 @@ impl Progress {
                 kept.answers.clear();
                 kept.variants.retain(|key, _| Some(key) != own_variant.as_ref());
             }
-            if !self.is_in_other_homework(course, key) {
+            let is_work = kept.program.is_some() || kept.goal.is_some();
+            let counts_elsewhere = is_work && shared.iter().any(|item| item.key() == key);
+            if !counts_elsewhere && !self.is_in_other_homework(course, key) {
                 let Record { answers, variants, .. } = kept;
                 kept = Record { answers, variants, ..Record::default() };
             }

@@ -91,6 +91,14 @@ fn a_program_of_another_version_counts_if_it_passes_and_is_not_called_forged() {
 }
 
 #[test]
+fn starting_again_keeps_the_programs_that_another_course_needs() {
+    let (course, mut progress) = (read(COURSE).unwrap(), claiming(["first", "ids"]));
+    progress.forget(&course, &[&course.items()[0]]);
+    let kept = ["echo", "unique-ids"].map(|name| progress.program(exercise(name)));
+    assert_eq!(kept, [Some("first"), None]);
+}
+
+#[test]
 fn the_program_that_passed_last_is_kept_and_an_older_file_does_not_replace_it() {
     let (echo, mut progress) = (exercise("echo"), claiming(["first", "ids"]));
     assert!(progress.note_passed(echo, "second") && !progress.note_passed(echo, "second"));

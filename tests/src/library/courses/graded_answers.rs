@@ -135,7 +135,7 @@ fn graded_answers_of_earlier_releases_count_and_stay_first() {
         (wrong_and_right(&course), course.clone().with_mode(Mode::Practice));
     let mut progress = stored_by_earlier_release(&with_ids(RAFT), "s1", &right);
     assert_eq!(verdict(&practice, &progress), Some(true));
-    progress.forget(&practice);
+    progress.forget(&practice, &[]);
     progress.note(&wrong);
     progress.note_in_item(&course.items()[0], &wrong);
     assert_eq!(verdict(&course, &progress), Some(true));
@@ -161,7 +161,7 @@ fn no_course_forgets_the_graded_answers_of_a_story() {
     for course in [&homework, &practice] {
         let (item, mut progress) = (&homework.items()[0], Progress::default());
         progress.note_in_item(item, &story_result::of_session(&session).unwrap());
-        progress.forget(course);
+        progress.forget(course, &[]);
         progress.note_in_item(item, &story_result::of_session(&answered(&story, 1)).unwrap());
         let standing = progress.standing(item);
         assert_eq!((standing.answered, standing.right, standing.solved), (1, 0, 0));
@@ -174,6 +174,6 @@ fn starting_another_course_again_leaves_a_story_of_graded_homework_done() {
     let [_, right] = wrong_and_right(&course);
     progress.note_in_item(&course.items()[0], &right);
     let before = course.standing(&progress);
-    progress.forget(&graded(RAFT, "'quorum'").with_mode(Mode::Practice));
+    progress.forget(&graded(RAFT, "'quorum'").with_mode(Mode::Practice), &[]);
     assert!(before.items[0].has_ended && course.standing(&progress) == before);
 }

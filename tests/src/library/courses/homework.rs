@@ -100,15 +100,15 @@ fn neither_another_id_nor_starting_again_gives_a_second_attempt() {
     progress.set_student(&course, id("s2"));
     assert_eq!(course.standing(&progress).done, 0);
     assert!(!grade(&course, &receipt(&course, "Ann", &progress)).is_flagged);
-    progress.forget(&course);
+    progress.forget(&course, &[]);
     progress.set_student(&course, id("S1"));
-    progress.forget(&course);
-    progress.forget(&Course::new("Practice", "", vec![item.clone()]).expect("it is sound"));
+    progress.forget(&course, &[]);
+    progress.forget(&Course::new("Practice", "", vec![item.clone()]).expect("it is sound"), &[]);
     progress.merge(&solved(&course, "s1"));
     assert!(!progress.note_answer(item, &variant, &variant.right_answer()));
     let graded = grade(&course, &receipt(&course, "Ann", &progress));
     assert_eq!((graded.score, &graded.items[0].answers), (1, &vec![Some(false)]));
-    progress.forget(&course.clone().with_mode(Mode::Practice));
+    progress.forget(&course.clone().with_mode(Mode::Practice), &[]);
     assert_eq!(course.standing(&progress).done, 2);
 }
 

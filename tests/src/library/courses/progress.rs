@@ -104,7 +104,7 @@ fn two_browsers_merge_and_say_where_to_go_on() {
     assert_eq!((standing.done, standing.score, standing.max, standing.next), (2, 2, 2, None));
     let text = receipt(&course, "Ann", &home);
     assert_eq!((grade(&course, &text).score, Progress::from_text(&text).as_ref()), (2, Ok(&home)));
-    home.forget(&course);
+    home.forget(&course, &[]);
     assert!(home.is_empty());
 }
 

@@ -20,7 +20,7 @@ fn a_tour_and_its_chapters_share_their_work() {
     let shown = whole.standing(&half).items[0];
     assert_eq!((shown.score(), shown.has_ended), (2, false));
     assert_eq!([&half, &progress].map(|it| it.open_script(&whole.items()[0])), [Some(2), None]);
-    progress.forget(&whole);
+    progress.forget(&whole, &[]);
     assert_eq!(progress.script_work(&whole.items()[0], 2), (vec![false], vec![false]));
 }
 
@@ -40,8 +40,8 @@ fn a_graded_tour_has_answers_of_its_own_and_no_course_forgets_them() {
     let graded = grade(&homework, &receipt(&homework, "Ann", &progress));
     assert_eq!(graded.items[0].answers, [None, Some(false)]);
     assert_eq!(practice.standing(&progress).score, 4);
-    progress.forget(&practice);
-    progress.forget(&homework);
+    progress.forget(&practice, &[]);
+    progress.forget(&homework, &[]);
     assert_eq!(progress.script_work(item, 2), (vec![true], vec![false]));
     assert_eq!(progress.first_answers(item, Some((tour, 2)), &result), Some(vec![Some(0)]));
     let chapter = course_of(tour, Some(1)).with_mode(Mode::Graded);
