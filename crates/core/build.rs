@@ -16,7 +16,7 @@ mod released_stories;
 #[path = "build/scripts.rs"]
 mod scripts;
 
-use faultline_catalogue::{Aliases, Catalogue, Entry, words};
+use faultline_catalogue::{Catalogue, Entry, words};
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 use words::rerun_if_changed;
@@ -97,7 +97,7 @@ fn main() {
     write("unlisted.txt", ids.iter().map(|id| unlisted(id, &protocols)).collect());
     let solved = |entry: &Entry| Some(format!("{}\t{}\n", entry.id, entry.problem.as_ref()?));
     write("problems.txt", library.selected().filter_map(solved).collect());
-    write("aliases.txt", library.selected_aliases().map(aliases).collect());
+    write("aliases.txt", library.selected().map(aliases).collect());
     let swarms = library.entries().iter().filter(|entry| entry.swarm);
     let swarms: Vec<&str> = swarms.map(|entry| entry.id.as_str()).collect();
     write("swarm_protocols.rs", format!("&{swarms:?}"));
@@ -109,12 +109,12 @@ fn main() {
 }
 
 /// A line for each alias: its name and its protocol, and for a variant its story and its knobs.
-fn aliases((Entry { id, .. }, Aliases { names, variant_knobs, .. }): (&Entry, &Aliases)) -> String {
+fn aliases(Entry { id, aliases, variant_knobs, .. }: &Entry) -> String {
     let line = |(name, story): &(String, Option<String>)| match story {
         Some(story) => format!("{name} {id} {story} {}\n", variant_knobs.join(" ")),
         None => format!("{name} {id}\n"),
     };
-    names.iter().map(line).collect()
+    aliases.iter().map(line).collect()
 }
 
 /// The source of a list with an entry for each of these protocols.

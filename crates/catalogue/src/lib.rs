@@ -25,10 +25,6 @@ const MODULES_END: &str = "// End of what `cargo xtask catalogue` writes.\n";
 #[derive(Debug)]
 pub struct Catalogue {
     entries: Vec<Entry>,
-    /// In the order of the entries.
-    aliases: Vec<Aliases>,
-    /// In the order of the entries.
-    listings: Vec<Listing>,
     /// `None` if all are selected.
     selection: Option<Vec<String>>,
 }
@@ -42,23 +38,13 @@ pub struct Entry {
     pub problem: Option<String>,
     /// Whether it runs as a swarm, by a function of its name in `swarms`.
     pub swarm: bool,
-}
-
-/// The other names of a protocol.
-#[derive(Debug, Default)]
-pub struct Aliases {
-    /// The name of a variant comes with the id of the story that shows it.
-    pub names: Vec<(String, Option<String>)>,
+    /// Its other names. The name of a variant comes with the id of the story that shows it.
+    pub aliases: Vec<(String, Option<String>)>,
     /// The knobs that tell those variants apart.
     pub variant_knobs: Vec<String>,
-}
-
-/// Where the page lists a protocol.
-#[derive(Debug, Default)]
-pub struct Listing {
     /// Its group in the gallery of all systems.
     pub group: Option<String>,
-    /// Whether the header names it.
+    /// Whether the header of the page names it.
     pub is_featured: bool,
 }
 
@@ -130,16 +116,6 @@ impl Catalogue {
         self.entries.iter().filter(|entry| self.is_selected(entry))
     }
 
-    /// The protocols that the build offers, each with its other names.
-    pub fn selected_aliases(&self) -> impl Iterator<Item = (&Entry, &Aliases)> {
-        self.entries.iter().zip(&self.aliases).filter(|(entry, _)| self.is_selected(entry))
-    }
-
-    /// The protocols that the build offers, each with where the page lists it.
-    pub fn selected_listings(&self) -> impl Iterator<Item = (&Entry, &Listing)> {
-        self.entries.iter().zip(&self.listings).filter(|(entry, _)| self.is_selected(entry))
-    }
-
     /// The protocols that are not compiled. Those of swarms always are: `swarms` names them.
     pub fn left_out(&self) -> impl Iterator<Item = &Entry> {
         self.entries.iter().filter(|entry| !entry.swarm && !self.is_selected(entry))
@@ -201,25 +177,21 @@ fn catalogue(text: &str) -> Result<Catalogue, String> {
         _ => return Err("it must consist of tables [[protocol]]".to_owned()),
     };
     let mut entries: Vec<Entry> = Vec::new();
-    let (mut aliases, mut listings) = (Vec::new(), Vec::new());
     for (number, table) in (1..).zip(tables) {
-        let (entry, names, listing) =
-            entry(table).map_err(|cause| format!("protocol {number}: {cause}"))?;
+        let entry = entry(table).map_err(|cause| format!("protocol {number}: {cause}"))?;
         if entries.iter().any(|other| other.id == entry.id) {
             return Err(format!("{} is listed twice", entry.id));
         }
         entries.push(entry);
-        aliases.push(names);
-        listings.push(listing);
     }
-    check_aliases(&aliases)?;
-    Ok(Catalogue { entries, aliases, listings, selection: None })
+    check_aliases(&entries)?;
+    Ok(Catalogue { entries, selection: None })
 }
 
 /// Every alias has one meaning. A new protocol may still take one as its id, which then wins.
-fn check_aliases(all: &[Aliases]) -> Result<(), String> {
+fn check_aliases(entries: &[Entry]) -> Result<(), String> {
     let mut seen = Vec::new();
-    for (alias, _) in all.iter().flat_map(|aliases| &aliases.names) {
+    for (alias, _) in entries.iter().flat_map(|entry| &entry.aliases) {
         let letters = alias.replace('-', "");
         if !letters.chars().all(|it| it.is_ascii_lowercase() || it.is_ascii_digit()) {
             return Err(format!("the alias {alias:?} must be lower-case words with hyphens"));
@@ -238,27 +210,26 @@ fn texts(key: &str, list: Value) -> Result<Vec<String>, String> {
 }
 
 /// Without serde's derive, which `xtask` would have to compile before its first command.
-fn entry(table: Value) -> Result<(Entry, Aliases, Listing), String> {
+fn entry(table: Value) -> Result<Entry, String> {
     let Value::Table(table) = table else { return Err("it is not a table".to_owned()) };
-    let (mut entry, mut aliases) = (Entry::default(), Aliases::default());
-    let mut listing = Listing::default();
+    let mut entry = Entry::default();
     for (key, value) in table {
         match (key.as_str(), value) {
             ("id", Value::String(id)) => entry.id = id,
-            ("group", Value::String(group)) => listing.group = Some(group),
-            ("featured", Value::Boolean(is_featured)) => listing.is_featured = is_featured,
+            ("group", Value::String(group)) => entry.group = Some(group),
+            ("featured", Value::Boolean(is_featured)) => entry.is_featured = is_featured,
             ("problem", Value::String(problem)) => entry.problem = Some(problem),
             ("swarm", Value::Boolean(swarm)) => entry.swarm = swarm,
             ("aliases", names) => {
-                aliases.names.extend(texts(&key, names)?.into_iter().map(|name| (name, None)));
+                entry.aliases.extend(texts(&key, names)?.into_iter().map(|name| (name, None)));
             }
             ("story_aliases", Value::Table(stories)) => {
                 for (story, names) in stories {
                     let names = texts(&story, names)?.into_iter();
-                    aliases.names.extend(names.map(|name| (name, Some(story.clone()))));
+                    entry.aliases.extend(names.map(|name| (name, Some(story.clone()))));
                 }
             }
-            ("variant_knobs", knobs) => aliases.variant_knobs = texts(&key, knobs)?,
+            ("variant_knobs", knobs) => entry.variant_knobs = texts(&key, knobs)?,
             ("story_aliases", _) => return Err(format!("{key} must be a table")),
             ("id" | "group" | "problem", _) => return Err(format!("{key} must be a text")),
             ("featured" | "swarm", _) => return Err(format!("{key} must be true or false")),
@@ -268,7 +239,7 @@ fn entry(table: Value) -> Result<(Entry, Aliases, Listing), String> {
     if !is_id(&entry.id) {
         return Err(format!("id must be lower-case words, such as two_phase, not {:?}", entry.id));
     }
-    Ok((entry, aliases, listing))
+    Ok(entry)
 }
 
 impl fmt::Display for Error {

@@ -18,14 +18,14 @@ pub(crate) fn write(catalogue: &Catalogue, protocols: &Path, write: impl Fn(&str
     let (mut descriptions, mut thumbnails) = (BTreeMap::new(), BTreeMap::new());
     let mut node_knobs = String::new();
     let is_selection = catalogue.selected().count() < catalogue.entries().len();
-    for (entry, listing) in catalogue.selected_listings() {
+    for entry in catalogue.selected() {
         let (id, folder) = (&entry.id, protocols.join(&entry.id));
-        if listing.is_featured || is_selection {
+        if entry.is_featured || is_selection {
             featured.push(id);
         }
         let path = folder.join(FILE);
         let file = read(&path).unwrap_or_else(|cause| panic!("{path:?}: {cause}"));
-        let group = listing.group.as_deref().unwrap_or("other");
+        let group = entry.group.as_deref().unwrap_or("other");
         groups += &format!("{id}\t{group}\t{}\n", crate::text_of(&file, "summary"));
         let stories = crate::scenarios(&folder.join("scenarios"));
         let listed = stories.iter().filter(|story| story.is_listed).map(|story| story.id.as_str());

@@ -66,9 +66,9 @@ impl Options {
 fn select(names: &str) -> Result<Selection> {
     let mut catalogue = Catalogue::read(&paths::in_repo(new_protocol::PROTOCOLS_CRATE))?;
     let id = |name| {
-        let mut all = catalogue.selected_aliases();
-        let found = all.find(|(_, aliases)| aliases.names.iter().any(|(alias, _)| alias == name));
-        found.map_or(name, |(entry, _)| entry.id.as_str())
+        let mut all = catalogue.selected();
+        let found = all.find(|entry| entry.aliases.iter().any(|(alias, _)| alias == name));
+        found.map_or(name, |entry| entry.id.as_str())
     };
     let ids = Vec::from_iter(names.split(',').map(id)).join(",");
     catalogue.select(&ids)?;
