@@ -143,8 +143,8 @@ impl Environment {
         link.forget_ended(now);
         if link.transmissions.len() > link.limit.queue as usize {
             link.dropped = link.dropped.saturating_add(1);
-            let transit = FlightStatus::WillDrop(LossReason::Random);
-            let dropped = Flight { arrives: now, transit, overflows: true, ..flight };
+            let transit = FlightStatus::WillDrop(LossReason::Overflow);
+            let dropped = Flight { arrives: now, transit, ..flight };
             return self.schedule_delivery(dropped);
         }
         let millibits = u64::from(bytes) * 8_000;

@@ -70,8 +70,7 @@ impl World {
         let progress = if self.state.is_step_by_step { u8::MAX / 2 } else { flight.progress(now) };
         let record = Record::new(EventKind::Lost, now, flight.sent_by, flight.from, flight.to.0)
             .with_subkind(flight.kind)
-            .lost(loss_reason, progress)
-            .overflowing(flight.overflows && loss_reason == LossReason::Random);
+            .lost(loss_reason, progress);
         let record = if begins_step { record.as_step_start() } else { record };
         recorder.record(&mut self.state, record);
         self.state.touched = None;

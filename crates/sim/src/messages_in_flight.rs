@@ -29,8 +29,6 @@ pub(crate) struct Flight {
     pub(crate) copy: bool,
     /// Whether its fate was given, so that no cut stops it.
     pub(crate) is_given: bool,
-    /// Whether it found the queue of its link full.
-    pub(crate) overflows: bool,
     pub(crate) kind: u8,
     pub(crate) transit: FlightStatus,
     /// The event in which it was sent.
@@ -66,7 +64,6 @@ impl Flight {
             ordinal,
             copy: false,
             is_given: false,
-            overflows: false,
             kind: sending.subkind(),
             transit: FlightStatus::OnTime,
             sent_by,

@@ -71,7 +71,7 @@ pub enum AnswerFate {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[repr(u8)]
 pub enum LossReason {
-    /// The network lost it by chance, or because a queue was full: see [`Record::is_overflow`].
+    /// The network lost it by chance.
     Random = 0,
     /// The link was cut when it was sent.
     LinkCut = 1,
@@ -81,6 +81,8 @@ pub enum LossReason {
     Down = 3,
     /// An intervention dropped it.
     DroppedByInput = 4,
+    /// It found the queue of its link full.
+    Overflow = 8,
 }
 
 /// A mark of an event on the timeline, the least important first. The numbers are part of the
@@ -119,7 +121,6 @@ pub struct Record {
 const STEP_START: u8 = 1;
 const MARK_SHIFT: u8 = 1;
 const LOSS_REASON_SHIFT: u8 = 4;
-const OVERFLOW: u8 = 1 << 7;
 
 impl Record {
     /// An event at a node.
@@ -147,11 +148,6 @@ impl Record {
     pub(crate) fn lost(mut self, loss_reason: LossReason, progress: u8) -> Self {
         self.flags |= (loss_reason as u8) << LOSS_REASON_SHIFT;
         self.detail |= u16::from(progress) << 8;
-        self
-    }
-
-    pub(crate) fn overflowing(mut self, is_overflow: bool) -> Self {
-        self.flags |= OVERFLOW * u8::from(is_overflow);
         self
     }
 
@@ -211,11 +207,12 @@ impl Record {
     /// For a lost message: the reason.
     #[must_use]
     pub fn loss_reason(&self) -> LossReason {
-        match (self.flags >> LOSS_REASON_SHIFT) & 7 {
+        match self.flags >> LOSS_REASON_SHIFT {
             1 => LossReason::LinkCut,
             2 => LossReason::LinkCutInFlight,
             3 => LossReason::Down,
             4 => LossReason::DroppedByInput,
+            8 => LossReason::Overflow,
             _ => LossReason::Random,
         }
     }
@@ -223,7 +220,7 @@ impl Record {
     /// Whether it is the loss of a message that found the queue of its link full.
     #[must_use]
     pub fn is_overflow(&self) -> bool {
-        self.flags & OVERFLOW != 0
+        self.loss_reason() == LossReason::Overflow
     }
 
     /// For a request: what became of it.

@@ -92,7 +92,9 @@ fn details(run: &HeadlessRun, record: &Record) -> (&'static str, [u32; 2]) {
             (about.messages[subkind].id, [record.other, 0])
         }
         EventKind::Lost => {
-            (about.messages[subkind].id, [record.other, record.loss_reason() as u32])
+            // The records count an overflow as a loss by chance.
+            let reason = if record.is_overflow() { 0 } else { record.loss_reason() as u32 };
+            (about.messages[subkind].id, [record.other, reason])
         }
         EventKind::Timer => (about.timers[subkind].id, [0, 0]),
         EventKind::Request => {

@@ -70,7 +70,7 @@ impl Teller<'_> {
         let record = self.past.record(self.effects.handler);
         let reason = match record.loss_reason() {
             _ if self.session.is_scripted() => "card-lost-given",
-            _ if record.is_overflow() => "card-lost-overflow",
+            LossReason::Overflow => "card-lost-overflow",
             LossReason::Random => "card-lost-chance",
             LossReason::LinkCut => "card-lost-cut",
             LossReason::LinkCutInFlight => "card-lost-cut-later",

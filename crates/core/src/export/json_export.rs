@@ -313,7 +313,7 @@ fn kind(kind: EventKind) -> &'static str {
 
 fn loss_reason(record: &Record) -> &'static str {
     match record.loss_reason() {
-        LossReason::Random if record.is_overflow() => "overflow",
+        LossReason::Overflow => "overflow",
         LossReason::Random => "chance",
         LossReason::LinkCut => "cut",
         LossReason::LinkCutInFlight => "cut-later",

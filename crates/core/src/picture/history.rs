@@ -165,7 +165,7 @@ impl History for RunReader<'_> {
         let stopped = |event: &u32| {
             let loss = self.log().get(*event).filter(|_| *event > fault)?;
             match loss.loss_reason() {
-                LossReason::Random | LossReason::DroppedByInput => None,
+                LossReason::Random | LossReason::Overflow | LossReason::DroppedByInput => None,
                 _ => self.sending(loss.cause),
             }
         };

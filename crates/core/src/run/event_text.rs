@@ -86,7 +86,6 @@ impl EventFormatter<'_> {
             EventKind::Saved => "event-saved",
             EventKind::Send => "event-send",
             EventKind::Duplicate => "event-duplicate",
-            EventKind::Lost if record.is_overflow() => "event-lost-overflow",
             EventKind::Lost => loss_message_id(record.loss_reason()),
         };
         let mut arguments = self.message_arguments(event).unwrap_or_default();
@@ -334,6 +333,7 @@ impl EventFormatter<'_> {
 fn loss_message_id(why: LossReason) -> &'static str {
     match why {
         LossReason::Random => "event-lost-chance",
+        LossReason::Overflow => "event-lost-overflow",
         LossReason::LinkCut => "event-lost-cut",
         LossReason::LinkCutInFlight => "event-lost-cut-later",
         LossReason::Down => "event-lost-down",
