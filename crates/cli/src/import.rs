@@ -7,9 +7,7 @@ use crate::option_values::{number, text};
 use crate::out::{CliError, ExitStatus, Out, print_to_stderr, unexpected};
 use faultline_lab::decode_text;
 use faultline_lab::recording::Validity;
-use faultline_traces::{
-    BYTES_MAX, CheckOptions, ConsistencyModel, Imported, NEEDS_EXPRESSION, Options,
-};
+use faultline_traces::{BYTES_MAX, ConsistencyModel, Imported, NEEDS_EXPRESSION, Options};
 use lexopt::{Arg, Parser, ValueExt};
 use serde_json::json;
 use std::path::Path;
@@ -41,7 +39,6 @@ const EVIDENCE_PRINTED: usize = 3;
 
 pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, CliError> {
     let (mut name, mut file, mut is_json, mut options) = (None, None, false, Options::default());
-    let mut check_options = CheckOptions::default();
     while let Some(argument) = parser.next()? {
         match argument {
             Arg::Long("help") | Arg::Short('h') => return out.help(HELP),
@@ -50,7 +47,7 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
             Arg::Long("expression") => options.expression = Some(text(parser)?),
             Arg::Long("delimiter") => options.delimiter = Some(text(parser)?),
             Arg::Long("consistency-models") => {
-                check_options.consistency_models.extend(read_models(&text(parser)?)?);
+                options.consistency_models.extend(read_models(&text(parser)?)?);
             }
             Arg::Long("run") => {
                 options.run = Some(number(parser, "--run")?.try_into().unwrap_or(usize::MAX));
@@ -63,10 +60,10 @@ pub(crate) fn main(parser: &mut Parser, out: &mut Out) -> Result<ExitStatus, Cli
     out.files.protect_argument(&name);
     let name = match file_kind::run_in_folder(&name) {
         // The recording of a test has its verdict already, so other models need its history.
-        Some(run) if check_options.consistency_models.is_empty() => run,
+        Some(run) if options.consistency_models.is_empty() => run,
         run => file_kind::history_in_folder(&name).or(run).unwrap_or(name),
     };
-    let read = |bytes: &[u8]| import(&name, bytes, &options, &check_options);
+    let read = |bytes: &[u8]| import(&name, bytes, &options);
     let imported = file_kind::read(&name, BYTES_MAX, Kind::is_trace, read)?;
     let summary = if is_json { counts(&imported) } else { in_words(&imported) };
     let status = exit_status(&imported);
@@ -93,12 +90,7 @@ fn exit_status(imported: &Imported) -> ExitStatus {
 }
 
 /// Reads the content of the file with this name.
-pub(crate) fn import(
-    name: &str,
-    bytes: &[u8],
-    options: &Options,
-    check_options: &CheckOptions,
-) -> Result<Imported, CliError> {
+pub(crate) fn import(name: &str, bytes: &[u8], options: &Options) -> Result<Imported, CliError> {
     let title = Path::new(name).file_name().filter(|_| name != "-");
     let title = title.map_or("Trace".into(), |title| title.to_string_lossy());
     if let Some(message) = faultline_traces::describe_binary(bytes) {
@@ -109,7 +101,7 @@ pub(crate) fn import(
     if faultline_lab::script::is_script(&text) {
         return Err(Kind::Scenario.advice());
     }
-    faultline_traces::import_with(&text, &title, options, check_options).map_err(|error| {
+    faultline_traces::import(&text, &title, options).map_err(|error| {
         let hint = match error.starts_with(NEEDS_EXPRESSION) {
             true => "\nfaultline import also takes it after --expression.",
             false => "",

@@ -28,7 +28,7 @@ impl Shown {
             if !Kind::of(bytes).is_some_and(Kind::is_trace) {
                 return course_or_scenario_in(bytes).map(Self::Other);
             }
-            let imported = import::import(name, bytes, &Default::default(), &Default::default())?;
+            let imported = import::import(name, bytes, &Default::default())?;
             Ok(Self::Recording(imported.recording))
         };
         let is_wanted =

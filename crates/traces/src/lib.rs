@@ -39,12 +39,7 @@ pub struct Options {
     /// Which run of a log, or which trace among spans, from 1. Without it, the first run or all
     /// traces.
     pub run: Option<usize>,
-}
-
-/// What the user says about the check of a history. Begin with [`Default::default`].
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct CheckOptions {
-    /// The models that transactions must satisfy. Without any, Maelstrom's default.
+    /// For a history: the models that transactions must satisfy. Without any, Maelstrom's default.
     pub consistency_models: Vec<ConsistencyModel>,
 }
 
@@ -111,19 +106,6 @@ pub fn describe_output(text: &str) -> Option<&'static str> {
 /// # Errors
 /// What is wrong, and where.
 pub fn import(text: &str, title: &str, options: &Options) -> Result<Imported, String> {
-    import_with(text, title, options, &CheckOptions::default())
-}
-
-/// As [`import`], with options for the check of a history.
-///
-/// # Errors
-/// What is wrong, and where.
-pub fn import_with(
-    text: &str,
-    title: &str,
-    options: &Options,
-    check_options: &CheckOptions,
-) -> Result<Imported, String> {
     if text.len() > BYTES_MAX {
         return Err(format!("a trace has at most {BYTES_MAX} bytes"));
     }
@@ -138,7 +120,7 @@ pub fn import_with(
             .map_err(|error| unsupported::describe(head(text)).map_or(error, str::to_owned))?,
         Some(Format::History) => {
             let imported;
-            (imported, has_used_models) = histories::import(text, title, check_options)?;
+            (imported, has_used_models) = histories::import(text, title, options)?;
             imported
         }
         Some(Format::Recording) => {
@@ -161,7 +143,7 @@ pub fn import_with(
     };
     chosen_run(options.run, imported.runs)?;
     let remarks = &mut imported.recording.remarks;
-    let has_idle_models = !check_options.consistency_models.is_empty() && !has_used_models;
+    let has_idle_models = !options.consistency_models.is_empty() && !has_used_models;
     if has_idle_models && remarks.len() < faultline_foreign::FINDINGS_MAX {
         let remark = "The consistency models have no effect: they apply only to a history of \
                       transactions.";

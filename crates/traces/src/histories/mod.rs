@@ -13,7 +13,7 @@ mod timeline;
 mod workloads;
 
 use crate::history_file::{Entry, HistoryFile};
-use crate::{CheckOptions, Imported};
+use crate::{Imported, Options};
 use faultline_foreign::recording::{Action, Event, Recording, TEXT_BYTES_MAX, shortened};
 use faultline_foreign::{Verdict, Workload};
 use lanes::Lanes;
@@ -28,7 +28,7 @@ const SHORT_VALUE_BYTES: usize = 200;
 pub(crate) fn import(
     text: &str,
     title: &str,
-    options: &CheckOptions,
+    options: &Options,
 ) -> Result<(Imported, bool), String> {
     let file = HistoryFile::read_any(text).map_err(|error| error.to_string())?;
     if file.entries().is_empty() {

@@ -5,7 +5,7 @@ mod bodies;
 mod final_reads;
 
 use super::timeline::{Call, Timeline};
-use crate::CheckOptions;
+use crate::Options;
 use crate::history_file::{Entry, HistoryFile};
 use faultline_foreign::recording::{Recording, shortened};
 use faultline_foreign::{Fault, Operation, Plan, Verdict, Workload, check_history, excerpt};
@@ -22,7 +22,7 @@ const CHECKER_REMARKS_MAX: usize = 4;
 /// Draws and checks a history, and gives its workload if it has one.
 pub(super) fn record(
     file: &HistoryFile,
-    options: &CheckOptions,
+    options: &Options,
     recording: &mut Recording,
 ) -> Result<Option<Workload>, String> {
     let timeline = Timeline::of(file, file.entries())?;

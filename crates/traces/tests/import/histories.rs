@@ -4,7 +4,7 @@ use super::{HISTORY, assert_remark, error, names, read};
 use faultline_foreign::recording::Recording;
 use faultline_foreign::{Evidence, Validity, Verdict};
 use faultline_traces::history_file::HistoryFile;
-use faultline_traces::{CheckOptions, ConsistencyModel, Options, import_with};
+use faultline_traces::{ConsistencyModel, Options, import};
 use serde_json::json;
 
 pub(super) const OF_KAFKA: &str = r#"0 :invoke :send [[:send "a" 7]]
@@ -137,9 +137,9 @@ fn transactions_are_checked_against_the_models_that_are_asked_for() {
     assert_remark(&strict, "against the consistency model strict-serializable");
     let found = strict.verdict.expect("it is checked");
     assert!(matches!(found.evidence_of(&found.findings[0]), Some(Evidence::Cycle { .. })));
-    let mut weak = CheckOptions::default();
+    let mut weak = Options::default();
     weak.consistency_models.push(ConsistencyModel::named("serializable").expect("it exists"));
-    let with_weak = |text: &str| import_with(text, "t", &Options::default(), &weak).expect(text);
+    let with_weak = |text: &str| import(text, "t", &weak).expect(text);
     let recording = with_weak(&stale).recording;
     assert_remark(&recording, "against the consistency model serializable.");
     assert_eq!(recording.verdict.map(|it| it.validity), Some(Validity::Valid));
@@ -315,9 +315,9 @@ fn without_invocations_a_model_of_sessions_is_undecided() {
     let text = "{:process 0, :type :ok, :f :txn, :value [[:append :x 1]]}\n\
                 {:process 0, :type :ok, :f :txn, :value [[:r :x nil]]}\n\
                 {:process 1, :type :ok, :f :txn, :value [[:r :x [1]]]}\n";
-    let mut options = CheckOptions::default();
+    let mut options = Options::default();
     options.consistency_models.push(ConsistencyModel::StrongSessionSerializable);
-    let recording = import_with(text, "t", &Options::default(), &options).expect(text).recording;
+    let recording = import(text, "t", &options).expect(text).recording;
     assert_eq!(recording.verdict.map(|it| it.validity), Some(Validity::Unknown));
 }
 
