@@ -38,6 +38,9 @@ pub enum FilmPart {
     /// The run without its story, from just before its first action to the last line of its
     /// journal. Without any action it is filmed as with [`Self::FromHere`].
     WholeRun,
+    /// The run without its story, between the lines of its journal with these
+    /// [events](JournalLine::event), in either order.
+    Between([u32; 2]),
 }
 
 impl FilmPart {
@@ -71,8 +74,6 @@ pub struct Film {
     title: String,
     theme: Theme,
     part: FilmPart,
-    /// The events of the first and of the last line, if they were chosen.
-    ends: Option<[u32; 2]>,
     has_begun: bool,
     /// Whether it follows a story, and how often it has gone on in it.
     follows_story: bool,
@@ -101,13 +102,12 @@ impl Film {
         Ok(Self {
             player: match part {
                 FilmPart::WholeStory => StoryPlayer::open_story(scenario)?,
-                FilmPart::WholeRun => StoryPlayer::open_whole(scenario)?,
+                FilmPart::WholeRun | FilmPart::Between(_) => StoryPlayer::open_whole(scenario)?,
                 FilmPart::FromHere => StoryPlayer::open(scenario.clone())?,
             },
             title: super::drawing::title(&scenario.protocol, &scenario.title),
             theme,
             part,
-            ends: None,
             has_begun: false,
             follows_story: false,
             turns: 0,
@@ -120,13 +120,6 @@ impl Film {
             subtitles: None,
             is_blank: false,
         })
-    }
-
-    /// Lets a film of [`FilmPart::WholeRun`] show only what lies between the lines of the journal
-    /// with these [events](JournalLine::event).
-    #[must_use]
-    pub fn between(self, first: u32, last: u32) -> Self {
-        Self { ends: Some([first.min(last), first.max(last)]), ..self }
     }
 
     /// The same film with empty frames, which is a quick way to find its length.
@@ -228,7 +221,7 @@ impl Film {
         let story = self.player.story().filter(|story| match self.part {
             FilmPart::WholeStory => true,
             FilmPart::FromHere => story.state != crate::StoryPhase::Ended,
-            FilmPart::WholeRun => false,
+            FilmPart::WholeRun | FilmPart::Between(_) => false,
         });
         if story.is_none() {
             let StoryPlayer::Run(session) = &mut self.player else {
@@ -236,7 +229,7 @@ impl Film {
             };
             let journal = playground::journal_of(&session);
             let ends = match self.part {
-                FilmPart::WholeRun if self.ends.is_some() => self.ends,
+                FilmPart::Between([one, other]) => Some([one.min(other), one.max(other)]),
                 FilmPart::WholeRun if journal.iter().any(JournalLine::is_action) => {
                     usual_ends(session, &journal)
                 }

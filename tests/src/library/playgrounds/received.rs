@@ -183,6 +183,7 @@ fn the_film_of_a_crash_begins_with_it_and_gives_the_reason_for_the_election() {
     assert!(until(&election.reason[..20]) < until("wins the election for term 2"));
     assert!(length(&film) < 25_000, "{}", length(&film));
     assert_eq!(length(&frames(begin().blank())), length(&film));
-    let part = frames(begin().between(event_of(&session, "crashed"), election.event));
+    let part = FilmPart::Between([event_of(&session, "crashed"), election.event]);
+    let part = frames(Film::begin(&run, part, Theme::Light).expect("it opens"));
     assert!(part.last().is_some_and(|frame| frame.0.contains(&election.text)));
 }

@@ -17,15 +17,11 @@ use yew::prelude::*;
 /// The sizes on offer, in pixels.
 const SIZES: [[u16; 2]; 2] = [[1_280, 720], [1_920, 1_080]];
 
-/// The events of the two lines of the journal between which a run is filmed.
-type Ends = [u32; 2];
-
 /// What is filmed.
 #[derive(Clone, Properties, PartialEq)]
 pub(super) struct Shot {
     pub(super) scenario: Rc<Scenario>,
     pub(super) part: FilmPart,
-    ends: Option<Ends>,
 }
 
 #[component]
@@ -37,12 +33,12 @@ pub(super) fn FilmForm(props: &RunProps) -> Html {
         let saving = Rc::clone(&saving);
         move |()| move || drop(saving.take())
     });
-    let (part, ends, choice) = use_part(&props.run);
+    let (part, choice) = use_part(&props.run);
     let scenario = use_memo(props.form.title(), |_| props.form.titled((*props.run.here).clone()));
     if props.form.open != ShareAs::Film {
         return Html::default();
     }
-    let (shot, is_saving) = (Shot { scenario, part, ends }, percent.is_some());
+    let (shot, is_saving) = (Shot { scenario, part }, percent.is_some());
     let press = |is_video: bool| {
         let (shot, saving, size, repeats) = (shot.clone(), saving.clone(), SIZES[*size], *repeats);
         let (title, progress, report) =
@@ -93,14 +89,14 @@ pub(super) fn FilmForm(props: &RunProps) -> Html {
 /// The part that is filmed, and the controls that choose it: a story or its next step, and in any
 /// other run two lines of the journal.
 #[hook]
-fn use_part(run: &Rc<Run>) -> (FilmPart, Option<Ends>, Html) {
+fn use_part(run: &Rc<Run>) -> (FilmPart, Html) {
     let journal = use_memo((), |()| lines_of(run));
     let [first, last] = journal.as_ref().as_ref().map_or([0; 2], |(_, ends)| *ends);
     let (chosen, from, until) = (use_state(|| 0), use_state(|| first), use_state(|| last));
     let Some((lines, _)) = &*journal else {
         let (parts, names): (Vec<_>, Vec<_>) = parts(run).unzip();
         let controls = radios("page-film-part", &names, *chosen, &setting(&chosen));
-        return (parts[*chosen], None, controls);
+        return (parts[*chosen], controls);
     };
     let texts = Vec::from_iter(lines.iter().map(|(_, text)| text.clone()));
     let end = |label: &str, state| {
@@ -111,7 +107,7 @@ fn use_part(run: &Rc<Run>) -> (FilmPart, Option<Ends>, Html) {
             { end("page-film-from", &from) }{ end("page-film-until", &until) }
         </div>
     };
-    (FilmPart::WholeRun, Some([lines[*from].0, lines[*until].0]), controls)
+    (FilmPart::Between([lines[*from].0, lines[*until].0]), controls)
 }
 
 /// The event and the text of a line of the journal.
@@ -154,17 +150,13 @@ fn Length(shot: &Shot) -> Html {
 }
 
 /// The film before its first frame, for the preview and for the file.
-pub(super) async fn begin(Shot { scenario, part, ends }: &Shot) -> Result<Film, String> {
+pub(super) async fn begin(Shot { scenario, part }: &Shot) -> Result<Film, String> {
     let begin_film = documents::load().await?.begin_film;
     // Its sentences come with it.
     if !load_protocol(&scenario.protocol).await {
         return Err(not_loaded());
     }
-    let film = begin_film(scenario, *part, picture_export::theme()).map_err(|it| it.to_string())?;
-    Ok(match *ends {
-        Some([first, last]) => film.between(first, last),
-        None => film,
-    })
+    begin_film(scenario, *part, picture_export::theme()).map_err(|error| error.to_string())
 }
 
 async fn save(shot: Shot, order: FilmOrder) -> Outcome {
