@@ -17,7 +17,7 @@ use faultline_core::picture::{Font, Paint, Point, Rect, Shape};
 use kurbo::{BezPath, PathEl, QuadBez, Shape as _};
 use pdf_writer::types::{LineCapStyle, LineJoinStyle};
 use pdf_writer::{Content, Name, Pdf, Ref, TextStr};
-use text::StandardFonts;
+pub use text::StandardFonts;
 
 /// A pixel is 1/96 of an inch, and a point 1/72.
 const POINTS_PER_PIXEL: f32 = 0.75;
@@ -47,15 +47,9 @@ pub trait Typesetter {
     fn missing(&self) -> String;
 }
 
-/// Paints a picture in this style.
+/// Paints a picture in this style, with the fonts of a typesetter.
 #[must_use]
-pub fn paint(still: &Still, style: Style) -> Document {
-    paint_with(still, style, &mut StandardFonts::default())
-}
-
-/// The same with other fonts.
-#[must_use]
-pub fn paint_with(still: &Still, style: Style, typesetter: &mut dyn Typesetter) -> Document {
+pub fn paint(still: &Still, style: Style, typesetter: &mut dyn Typesetter) -> Document {
     let picture = still.picture(style);
     let size = picture.size * POINTS_PER_PIXEL;
     let mut page =

@@ -62,7 +62,7 @@ impl Typeface {
 
 /// The standard fonts that have been used, and the characters that they lack.
 #[derive(Default)]
-pub(crate) struct StandardFonts {
+pub struct StandardFonts {
     typefaces: BTreeSet<Typeface>,
     missing: BTreeSet<char>,
 }

@@ -24,9 +24,9 @@ const PIXELS_MAX: u32 = 40_000_000;
 #[must_use]
 pub fn pdf(still: &Still, style: Style, fonts: &mut Fonts) -> faultline_pdf::Document {
     if fonts.is_empty() {
-        return faultline_pdf::paint(still, style);
+        return faultline_pdf::paint(still, style, &mut faultline_pdf::StandardFonts::default());
     }
-    faultline_pdf::paint_with(still, style, &mut EmbeddedFonts::new(fonts))
+    faultline_pdf::paint(still, style, &mut EmbeddedFonts::new(fonts))
 }
 
 /// One of our SVG pictures as a PNG.

@@ -30,7 +30,7 @@ pub use base::wording::time_text;
 pub use beginnings::{Beginning, beginnings};
 pub use editing::{Glossary, glossary, line_for, line_forms};
 pub use helping::completion::suggestions;
-pub use playing::{Outcome, Watch, goal_time, plan, watch_goal};
+pub use playing::{Outcome, Watch, plan, watch_goal};
 pub use playing::{Review, Verdict, goal_keys, review};
 pub use reading::amounts;
 pub use reading::origin::origin_in;

@@ -92,7 +92,7 @@ pub(super) fn SpaceTimeView(props: &LowerViewProps) -> Html {
     let surface = Rc::new(Surface {
         props: props.clone(),
         element: element.clone(),
-        drawing: diagram.lay_out_with(&annotations, size),
+        drawing: diagram.lay_out(&annotations, size),
         window,
         dragged_from,
         clicked,
@@ -228,7 +228,7 @@ mod tests {
         session.apply(Command::RunTo(Time(500_000))).expect("it can be played");
         while session.work(100_000) {}
         let diagram = lower_views::space_time_diagram(&session, Span(500_000));
-        let drawing = diagram.lay_out(Point::new(1_000.0, 240.0));
+        let drawing = diagram.lay_out(&Default::default(), Point::new(1_000.0, 240.0));
         let crown = drawing.marks().find(|it| it.role == Role::Event(MarkLevel::Leadership));
         let crown = crown.expect("a leader is elected");
         let [Shape::Box(disc, ..), _] = crown.shapes else { panic!("a crown is on a disc") };

@@ -78,15 +78,9 @@ impl SpaceTimeDiagram {
         Rect { left, top: 0.0, right: size.x - RIGHT, bottom: size.y - BOTTOM }
     }
 
-    /// Lays out its lines, arrows and marks in this size.
-    #[must_use]
-    pub fn lay_out(&self, size: Point) -> Drawing {
-        self.lay_out_with(&Annotations::default(), size)
-    }
-
     /// Lays it out in this size, with words, colours and the faults of the network.
     #[must_use]
-    pub fn lay_out_with(&self, annotations: &Annotations, size: Point) -> Drawing {
+    pub fn lay_out(&self, annotations: &Annotations, size: Point) -> Drawing {
         self.draw(annotations, size).0
     }
 

@@ -37,7 +37,8 @@ fn a_narrow_diagram_keeps_the_name_of_a_node_and_has_fewer_times() {
         selected: None,
         causes: Vec::new(),
     };
-    let [wide, narrow] = [600.0, 270.0].map(|width| diagram.lay_out(Point::new(width, 100.0)));
+    let [wide, narrow] =
+        [600.0, 270.0].map(|width| diagram.lay_out(&Default::default(), Point::new(width, 100.0)));
     assert_eq!(words(&wide, Role::Heading), ["Acceptor 1", "leader"]);
     assert_eq!(words(&narrow, Role::Heading), ["Acceptor 1", "n1"]);
     assert_eq!(words(&wide, Role::Axis), ["0", "10", "20", "30"], "no time is before the run");

@@ -1,7 +1,7 @@
 //! What a script needs of the lab, which knows the protocols and reads scenarios.
 
 use super::vocabulary::Vocabulary;
-use faultline_kernel::{Knob, ProtocolInfo, Span};
+use faultline_kernel::{Knob, ProtocolInfo};
 use faultline_sim::{ErasedValue, Input, Run, ScheduledInput};
 use serde_json::Value;
 
@@ -90,9 +90,6 @@ pub trait Lab {
 
     /// Examples of the protocol's requests, if this one has none of their forms.
     fn examples_instead(&self, protocol: &str, request: &Value) -> Option<Vec<Value>>;
-
-    /// Reads a duration such as `200ms`.
-    fn span(&self, text: &str) -> Option<Span>;
 
     /// Whether nothing is missing at the end of a link. Its protocol need not be loaded.
     fn is_whole_link(&self, link: &str) -> bool;

@@ -226,15 +226,3 @@ pub fn watch_goal(
     let until = last + attempt.horizon;
     attempt.verdict(watch.from, until)
 }
-
-/// When a run reaches the goal of a script's last task, between the reader's last move and a
-/// deadline. The run has the reader's inputs, and has not been played yet.
-pub fn goal_time(lab: &dyn Lab, text: &str, run: Run, [last, deadline]: [Time; 2]) -> Option<Time> {
-    let script = reading::read(lab, text).ok()?;
-    let scenario = super::play(&script).scenario?;
-    let task = scenario["steps"].as_array()?.iter().rfind(|step| step["exercise"].is_object())?;
-    let set_at = Time(task["at_us"].as_u64()?);
-    let watch = Watch { later_tasks: 0, set_at, from: last + GESTURE };
-    let verdict = Attempt::unplayed(&script, run, watch).ok()?.verdict(watch.from, deadline)?;
-    verdict.reached_at().filter(|time| *time <= deadline)
-}

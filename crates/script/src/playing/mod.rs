@@ -36,7 +36,7 @@ use crate::base::wording::list;
 use crate::reading::conditions::{Claim, Condition};
 use crate::reading::statement::{Action, Statement};
 use crate::reading::{self, ReadLine, Script, solutions};
-pub use attempt::{Verdict, Watch, goal_time, watch_goal};
+pub use attempt::{Verdict, Watch, watch_goal};
 use faultline_kernel::Time;
 pub use judging::goal_keys;
 pub use review::{Review, review};

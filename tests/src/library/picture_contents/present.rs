@@ -335,7 +335,8 @@ fn the_lower_views_show_a_spare_only_once_it_has_joined() {
         let members: Vec<NodeId> = members.iter().copied().map(NodeId).collect();
         let rows: Vec<NodeId> = table(session, 8).rows.iter().map(|it| it.0.node).collect();
         assert_eq!(rows, members);
-        let drawing = space_time_diagram(session, Span::millis(500)).lay_out(STAGES[0]);
+        let drawing =
+            space_time_diagram(session, Span::millis(500)).lay_out(&Default::default(), STAGES[0]);
         let lanes: Vec<_> = drawing.marks().filter(|it| it.role == Role::Lane).collect();
         assert_eq!(lanes.len(), members.len());
         assert!(members.iter().all(|node| lanes.iter().any(|it| it.id == Id::Node(*node))));

@@ -11,7 +11,7 @@ use wasm_bindgen::JsValue;
 
 pub(super) fn save_pdf(name: &str, still: &Still, style: Style) -> Result<(), String> {
     let mut typesetter = Stencils::new(|line: &Lettering| draw(line).ok());
-    let Document { bytes, missing, .. } = faultline_pdf::paint_with(still, style, &mut typesetter);
+    let Document { bytes, missing, .. } = faultline_pdf::paint(still, style, &mut typesetter);
     if !missing.is_empty() {
         return Err(words::say("page-share-pdf-missing", &[("characters", missing.into())]));
     }

@@ -9,8 +9,8 @@ use crate::scenario::node_names::NodeNames;
 use crate::scenario::story::pointer::check_target;
 use crate::scenario::story::task_rules::input_kind;
 use crate::sources::library;
-use crate::sources::scenario_file::values::{choices, read_knob, read_span};
-use crate::{Error, Input, Scenario, Span};
+use crate::sources::scenario_file::values::{choices, read_knob};
+use crate::{Error, Input, Scenario};
 use faultline_picture::sequence::VIEW as SEQUENCE_VIEW;
 use faultline_script::{Lab, ProtocolFacts, Vocabulary};
 use faultline_sim::{ErasedValue, Run, ScheduledInput};
@@ -130,10 +130,6 @@ impl Lab for TheLab {
     fn examples_instead(&self, id: &str, request: &Value) -> Option<Vec<Value>> {
         let entry = protocol(id).ok()?;
         entry.has_no_form_for(request).then(entry.example_requests)
-    }
-
-    fn span(&self, text: &str) -> Option<Span> {
-        read_span(text)
     }
 
     fn is_whole_link(&self, link: &str) -> bool {
