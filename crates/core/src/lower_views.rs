@@ -1,5 +1,5 @@
 //! What the views of a whole run show, for the page and for files. The crate `faultline-picture`
-//! lays them out. This module is not part of the compatibility promise: any release may change it.
+//! lays them out.
 
 pub use faultline_picture::lower_views::*;
 

@@ -1,5 +1,4 @@
-//! What the page needs to make, preview and heal a partition in a picture. This module is not part
-//! of the compatibility promise.
+//! What the page needs to make, preview and heal a partition in a picture.
 
 use crate::base::geometry::Point;
 use crate::base::shapes::Picture;

@@ -1,5 +1,4 @@
-//! What the page shows of protocols that are not loaded. This module is not part of the
-//! compatibility promise: any release may change it.
+//! What the page shows of protocols that are not loaded.
 
 /// The protocols that the catalogue puts into the header.
 pub const FEATURED: &[&str] = include!(concat!(env!("OUT_DIR"), "/featured.rs"));

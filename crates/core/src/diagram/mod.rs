@@ -2,7 +2,7 @@
 //!
 //! A diagram is a scenario of the protocol `diagram`, whose `program` is the text. So links, files,
 //! stories and courses carry it like any other. Its texts come with that protocol, which the page
-//! has to load first. This module is not part of the compatibility promise, but the text format is.
+//! has to load first. Users store the text, so its format must stay readable.
 
 mod clocks;
 mod model;

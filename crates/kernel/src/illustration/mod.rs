@@ -1,7 +1,5 @@
 //! What the picture of a protocol shows, as plain data. A protocol draws nothing: it says what each
 //! node holds, how the nodes stand, and which figure explains the run.
-//!
-//! The types may gain fields and variants, so they are made by their functions.
 
 mod card;
 mod chart;

@@ -1,7 +1,5 @@
 //! A space-time diagram as textbooks draw it: a line for each process, named events with their
 //! timestamps, and an arrow for each message. It has columns instead of a time axis.
-//!
-//! This module is not part of the compatibility promise.
 
 mod cuts;
 mod frame;

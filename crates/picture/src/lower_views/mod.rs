@@ -1,7 +1,7 @@
 //! The views of a whole run, which the page shows below the stage and the lab writes into files.
 //!
 //! A figure explains a few events on the stage. These views show thousands of them to scale, and
-//! need no protocol. Like `internal`, this module is not part of the compatibility promise.
+//! need no protocol.
 
 mod chart;
 mod clients;

@@ -1,4 +1,4 @@
-//! What the page needs of drafts and tasks. This module is not part of the compatibility promise.
+//! What the page needs of drafts and tasks.
 
 pub use super::editor::{
     condition_text, facts_of, has_settings_of_story, impossible_condition, settings_of_story,
