@@ -130,8 +130,7 @@ fn list<'a>(
 
 /// The source of the catalogue: for each protocol the statics with all that belongs to it, and an
 /// entry that refers to them. In chunks, only the first protocol is referred to, with the text of
-/// its first scenario and the figure of its usual picture, the grid. Everything else is returned by
-/// functions that load the chunk in which it is.
+/// its first scenario. Everything else is returned by functions that load the chunk in which it is.
 fn catalogue(ids: &[String], here: &Path, in_chunks: bool) -> String {
     let (mut statics, mut entries, mut arms) = (String::new(), String::new(), String::new());
     let listed = ids.iter().map(|id| (id.as_str(), here.join("../protocols/src").join(id)));
@@ -209,22 +208,17 @@ fn message_table(name: &str, file: &str) -> String {
 /// The source of the fields of a bundle that guests and the first load of the page do without.
 fn later_fields(protocol_type: &str, folder: &Path) -> String {
     let starts = playgrounds::starts(folder);
-    format!(
-        "illustrator: Some(faultline_sim::Illustrator::of::<{protocol_type}>()), \
-         narrator: Some(faultline_sim::Narrator::of::<{protocol_type}>()), \
-         starts: &{starts:?}"
-    )
+    format!("narrator: Some(faultline_sim::Narrator::of::<{protocol_type}>()), starts: &{starts:?}")
 }
 
 /// The source of a static with what belongs to a protocol.
 fn bundle(name: &str, protocol: &str, scenarios: &str, later: Option<String>) -> String {
-    let kit = if name == "FIRST" { "GRIDS_ONLY" } else { "ALL_FIGURES" };
-    let without = "illustrator: None, narrator: None, starts: &[]";
+    let without = "narrator: None, starts: &[]";
     let later = later.as_deref().unwrap_or(without);
     format!(
         "static {name}: ProtocolBundle = ProtocolBundle {{ protocol: &{protocol}_PROTOCOL, \
          words: &{name}_WORDS, former_words: &{protocol}_FORMER_WORDS, \
-         picture_kit: &crate::picture::{kit}, {later}, scenarios: &[{scenarios}] }};\n"
+         {later}, scenarios: &[{scenarios}] }};\n"
     )
 }
 

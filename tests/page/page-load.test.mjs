@@ -11,9 +11,9 @@ import { browser } from "./shared-browser.mjs";
 import { controlClock } from "./timing.mjs";
 
 /** What a first visit may fetch, in bytes, compressed with brotli. */
-const FIRST_LOAD_MAX = 700_000;
+const FIRST_LOAD_MAX = 800_000;
 /** The same where the page has only its own packed files. */
-const PLAIN_FIRST_LOAD_MAX = 780_000;
+const PLAIN_FIRST_LOAD_MAX = 880_000;
 
 test("the page opens with a running cluster, without errors and without requests to other hosts",
   async (t) => {

@@ -31,7 +31,7 @@ async function open(t, address = "?autoplay=0") {
 const PAGE_CHUNKS = [
   "playground_panel", "first_playground",
   "dialogs", "concepts", "glossary", "scenario_files", "stage_handling", "link_writer",
-  "link_reader", "system_pictures", "story_pointers",
+  "figures", "system_pictures",
 ];
 /** The files that only one protocol needs, and the program. */
 const ownFiles = (files) =>
@@ -42,7 +42,7 @@ const openPaxos = (page) => openStory(page, "Paxos", "Two phases");
 
 test("a protocol is loaded when one of its scenarios is opened, and the page stays", async (t) => {
   const { page, pageErrors, files } = await open(t);
-  assert.deepEqual(files.filter((name) => !name.startsWith("chunk_")), ["page", "story_pointers"]);
+  assert.deepEqual(files.filter((name) => !name.startsWith("chunk_")), ["page"]);
   await openPaxos(page);
   await heading(page, /Two phases/).waitFor();
   assert.deepEqual(ownFiles(files), ["page", "paxos"]);
@@ -99,10 +99,10 @@ test("a tour and a shared run fetch only what they show, together with the progr
   const site = await servePage(t);
   const shared = await sharedPlayground(t, browser, site);
   for (const [link, kilobytes, expected, later = []] of [
-    ["#tour=raft", 1_000, ["glossary", "story_pointers", "tour", "tour_raft"]],
-    ["#tour=commit&chapter=2", 1_250, ["commit", "glossary", "tour", "tour_commit"]],
+    ["#tour=raft", 1_100, ["glossary", "tour", "tour_raft"]],
+    ["#tour=commit&chapter=2", 1_350, ["commit", "figures", "glossary", "tour", "tour_commit"]],
     // Once it is built, a playground looks up the title of the concept in its sentence.
-    [shared, 920, ["first_playground", "link_reader", "playground_panel"], ["glossary"]],
+    [shared, 1_020, ["first_playground", "playground_panel"], ["glossary"]],
   ]) {
     const prepare = holdTimers(1_500);
     const { page, pageErrors, close } = await openMonitoredPage(t, browser, [site], { prepare });
@@ -125,23 +125,17 @@ test("a tour and a shared run fetch only what they show, together with the progr
   }
 });
 
-slowTest("a record loads what unpacks it, and a message says if that fails", async (t) => {
+slowTest("a record opens under its own title", async (t) => {
   const changes = deflateRawSync(JSON.stringify({ version: 3, title: "My own election" }));
-  const address = `#s1=${changes.toString("base64url")}&p=raft&scene=learner`;
-  const { site, page, files } = await open(t, address);
+  const { page } = await open(t, `#s1=${changes.toString("base64url")}&p=raft&scene=learner`);
   await heading(page, /My own election/).waitFor();
-  assert.ok(files.includes("link_reader"), `${files}`);
-  const other = await openMonitoredPage(t, browser, [site]);
-  await other.page.route(/\/link_reader-/, (route) => route.abort());
-  await other.page.goto(site + address);
-  await other.page.getByRole("alert").filter({ hasText: "You may be offline" }).waitFor();
 });
 
 test("another figure of the first protocol is loaded when it is chosen or linked", async (t) => {
   const { page, pageErrors, files } = await open(t);
-  assert.deepEqual(ownFiles(files), ["page"]);
-  // A pointer on the stage fetches what cards need, which includes the rest of the protocol.
-  const loaded = page.waitForResponse(/\/raft-/);
+  assert.deepEqual([ownFiles(files), files.includes("figures")], [["page"], false]);
+  // A pointer on the stage fetches what cards need, which includes the figures.
+  const loaded = page.waitForResponse(/\/figures-/);
   await page.locator(".scene").hover();
   await page.locator(".view-menu > summary").click();
   const choice = page.getByRole("button", { name: "Leaders and writes over time" });
@@ -153,7 +147,8 @@ test("another figure of the first protocol is loaded when it is chosen or linked
   await page.mouse.move(0, 0);
   await page.reload();
   await lane.waitFor({ state: "attached" });
-  assert.deepEqual(ownFiles(files), ["page", "card_facts", "raft", "page", "raft"]);
+  const loads = files.filter((name) => ["page", "figures"].includes(name));
+  assert.deepEqual(loads, ["page", "figures", "page", "figures"]);
   assert.deepEqual(pageErrors, []);
 });
 

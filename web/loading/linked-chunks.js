@@ -9,7 +9,7 @@
  * @type {{ protocols: string[][], tours: Record<string, string[]>, firstStory: string }}
  */
 const { protocols, tours, firstStory } = JSON.parse("{}");
-/** The protocol of the first load, whose chunk has its other stories and views. */
+/** The protocol of the first load, whose chunk has its other stories. */
 const [[FIRST]] = protocols;
 
 const loader = /** @type {Loader} */ (globalThis.faultlineLoader);
@@ -35,7 +35,8 @@ function protocolOf(script) {
 function chunksOfScript(script) {
   const protocol = protocolOf(script);
   return [
-    protocol !== FIRST || /(^|[;\n])view /.test(script) ? protocol : "story_pointers",
+    protocol !== FIRST && protocol,
+    (protocol !== FIRST || /(^|[;\n])view /.test(script)) && "figures",
     script.includes("view sequence") && "sequence_diagram",
   ];
 }
@@ -63,7 +64,7 @@ const chunksOfAnyChapter = (tour) => ["tour", `tour_${tour.replaceAll("-", "_")}
 async function chunksOfRun() {
   const scene = link.get("scene");
   const { script, format, steps, time, tour } = await loader.record();
-  if (typeof script === "string") return ["link_reader", "player", ...chunksOfScript(script)];
+  if (typeof script === "string") return ["player", ...chunksOfScript(script)];
   const protocol = protocolOf(link.get("p") ?? FIRST);
   const isStart = ["sandbox", "playground", "blank"].includes(scene ?? "");
   // Only a swarm has the key `time`.
@@ -71,11 +72,10 @@ async function chunksOfRun() {
   const isPlayground = hasNoStory && !isFigure && !options.has("panels");
   const isWhole = protocol !== FIRST || !isStart && ![null, "none", firstStory].includes(scene);
   return [
-    [...link.keys()].some((key) => key !== "p" && key !== "scene") && "link_reader",
     isPlayground && "playground_panel",
-    !isWhole && !hasNoStory && "story_pointers",
+    isWhole && "figures",
     isWhole ? protocol : (isStart || isPlayground) && "first_playground",
-    ...Array.isArray(tour) ? [...chunksOfAnyChapter(`${tour[0]}`), "story_pointers"] : [],
+    ...Array.isArray(tour) ? chunksOfAnyChapter(`${tour[0]}`) : [],
   ];
 }
 

@@ -19,7 +19,7 @@ pub(crate) const COMMON_VISITS: [&[&str]; 5] = [
     &["player", "figure_view", "host_messages"],
     &["tour", "tour_raft", "glossary"],
     &["tour", "tour_raft", "glossary", "languages"],
-    &["link_reader", "playground_panel", "first_playground"],
+    &["playground_panel", "first_playground"],
 ];
 /// A common visit counts as so many of the others.
 const COMMON_WEIGHT: usize = 32;

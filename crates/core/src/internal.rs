@@ -34,8 +34,7 @@ pub fn figure(run: &HeadlessRun) -> Option<Figure> {
     let play = &run.play;
     let past = PastOfRun { play, events: play.head_events(), subject: &ViewSubject::default() };
     let view = former_focuses::read_in_story(run.about().id, "");
-    let illustrator = protocol_catalogue::illustrator(run.about().id);
-    play.run.head().illustrate_by(illustrator, play.head_time(), &past, view).figure
+    play.run.head().illustrate(play.head_time(), &past, view).figure
 }
 
 /// The sentence for an event.

@@ -114,6 +114,7 @@ pub use session::story::commentary::Commentary;
 pub use session::story::task::{TaskState, TaskView};
 pub use session::story::view::{ExerciseView, QuestionView, StepView, StoryPhase, StoryView};
 pub use session::story::{moves, open_task};
+pub use sources::library::first_protocol;
 pub use sources::library::{
     choices, find as find_scenario, first as default_scenario, is_listed, library_with_summaries,
     library_with_takeaways, missing_protocol, missing_protocol_in_json, protocol_count,

@@ -188,12 +188,6 @@ pub trait Protocol: Sized + 'static {
         Illustration::default()
     }
 
-    /// The same as [`Self::illustrate`] in the usual view. Only the first protocol of the catalogue
-    /// has a reason to define it: the page's first load then lacks the code of its other views.
-    fn illustrate_usual(moment: &Illustrated<'_, Self>) -> Illustration {
-        Self::illustrate(moment)
-    }
-
     /// The input `members` asks for so many [`Cx::listed_members`]. The first running node handles
     /// it, if the protocol has started such a list.
     fn on_members(_count: u32, _cx: &mut impl Cx<Self>) {}

@@ -11,7 +11,6 @@ pub use crate::base::scripts::{count_words, is_ideographic};
 pub use crate::base::text_line::{TextLine, is_right_to_left, line_of};
 pub use crate::caption::with_caption;
 pub use crate::figure::Drawn;
-pub use crate::graph::explaining::Explaining;
 pub use crate::graph::message_words::last_of_batch;
 pub use crate::graph::table::graph_table;
 pub use crate::input::clients::{
@@ -36,7 +35,7 @@ pub use crate::input::space_time::{
 };
 pub use crate::input::target::{Part, Place, Target};
 pub use crate::pointing::listing::possible_targets;
-pub use crate::stage::{EXPLAINING, complete, declare, lay_out};
+pub use crate::stage::{complete, declare, lay_out};
 
 /// The font of this size and weight.
 #[must_use]

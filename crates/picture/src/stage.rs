@@ -12,11 +12,10 @@ use crate::base::keys::{Motion, Piece};
 use crate::base::magnify::magnify;
 use crate::base::shapes::{Mark, Paint, Picture, Shape, Subject};
 use crate::figure::{self, Drawn, FigureStage};
-use crate::graph::explaining::Explaining;
 use crate::graph::flights::Flight;
 use crate::graph::placement::Placement;
 use crate::graph::traffic;
-use crate::graph::{self, Drawing, Ground, description, legend};
+use crate::graph::{self, Drawing, Ground, columns, description, explained, legend};
 use crate::input::declaration::Declaration;
 use crate::input::shown_run::ShownRun;
 use crate::plan::{self, FigureSpace, Plan};
@@ -28,9 +27,6 @@ use std::ops::Range;
 pub const SIZE_MIN: Point = Point::new(280.0, 200.0);
 /// See [`SIZE_MIN`].
 pub const SIZE_MAX: Point = Point::new(4_000.0, 4_000.0);
-
-/// Draws all that a step or a sentence asks for.
-pub static EXPLAINING: Explaining = Explaining::new(pointing::write_callout, pointing::outline);
 
 /// How a figure and the graph share the stage.
 struct Composition {
@@ -73,31 +69,26 @@ pub fn declare(run: &ShownRun<'_>, figure: Option<&dyn Drawn>, size: Point) -> D
 
 /// Lays a completed moment out. `figure` draws that of its illustration.
 #[must_use]
-pub fn lay_out<'a>(
-    run: &'a ShownRun<'a>,
-    figure: Option<&dyn Drawn>,
-    declared: Declaration,
-    explaining: &'a Explaining,
-) -> Picture {
+pub fn lay_out(run: &ShownRun<'_>, figure: Option<&dyn Drawn>, declared: Declaration) -> Picture {
     let graph = run.illustration.graph.as_ref().expect("the illustration has been completed");
     let (size, factor) = (declared.stage, declared.magnification());
     let mut canvas = Canvas::default();
     canvas.picture.size = plan::whole(&declared).size();
     let whole = plan::whole(&declared).grown(-MARGIN);
     top_line::draw(&mut canvas, run, &declared, whole);
-    let (places, mut composition) = compose(&mut canvas, run, graph, figure, declared, explaining);
-    let mut drawing = Drawing { canvas, run, graph, places, explaining };
+    let (places, mut composition) = compose(&mut canvas, run, graph, figure, declared);
+    let mut drawing = Drawing { canvas, run, graph, places };
     let network = paint_network(&mut drawing, &mut composition);
     write_words(&mut drawing, &composition, network.as_ref(), whole);
     if run.lanes().is_some() {
         leave_to_time(&mut drawing.canvas.picture.marks[composition.figure.clone()]);
     }
-    (explaining.outline)(&mut drawing.canvas, run, composition.figure);
+    pointing::outline(&mut drawing.canvas, run, composition.figure);
     if drawing.canvas.picture.has_lanes {
         leave_to_time(&mut drawing.canvas.picture.marks);
     }
     if let Some(Network { flights, .. }) = &network {
-        (explaining.accept_shared_labels)(&mut drawing, flights);
+        explained::accept_shared_labels(&mut drawing, flights);
     }
     if run.direction.view == sequence::VIEW {
         // It has no cards, so a step points at the whole node, and a message may be out of sight.
@@ -137,7 +128,6 @@ fn compose(
     graph: &Graph,
     figure: Option<&dyn Drawn>,
     declared: Declaration,
-    explaining: &Explaining,
 ) -> (Placement, Composition) {
     let (first, area) = (canvas.picture.marks.len(), plan::body(&declared));
     let alone = figure.filter(|_| run.illustration.figure_place == FigurePlace::Alone);
@@ -164,7 +154,7 @@ fn compose(
             draw_beside(canvas, run, figure, space, is_optional.then_some(area));
         }
         (Some(_), None, _) => canvas.picture.left_out.push(run.plain("picture-figure")),
-        (None, _, Some(plot)) => (explaining.draw_columns)(canvas, run, graph, plot),
+        (None, _, Some(plot)) => columns::draw(canvas, run, graph, plot),
         (None, _, None) => {}
     }
     let figure = first..canvas.picture.marks.len();
@@ -236,7 +226,7 @@ fn write_words(
     if let Some(Network { flights, .. }) = network {
         graph::name_pointed(drawing, flights);
     }
-    (drawing.explaining.write_callout)(&mut drawing.canvas, run, composition.figure.clone());
+    pointing::write_callout(&mut drawing.canvas, run, composition.figure.clone());
     pointing::violation::draw(&mut drawing.canvas, run, composition.violation_at);
     if let Some(Network { ground, flights }) = network {
         graph::name_lines(drawing, ground, flights);

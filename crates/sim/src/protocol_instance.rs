@@ -363,12 +363,7 @@ impl<P: Protocol> DynProtocol for ProtocolInstance<P> {
     }
 
     fn illustrate(&self, around: Surroundings<'_>, flights: &[FlightView]) -> Illustration {
-        let moment = self.illustrated(around, flights);
-        if cfg!(feature = "usual-view") {
-            P::illustrate_usual(&moment)
-        } else {
-            P::illustrate(&moment)
-        }
+        P::illustrate(&self.illustrated(around, flights))
     }
 
     fn absent_nodes(&self, around: Surroundings<'_>) -> Vec<NodeId> {

@@ -6,7 +6,6 @@ use crate::clock::TRUE_RATE;
 use crate::disk_queue::DiskQueueItem;
 use crate::dyn_protocol::DynProtocol;
 use crate::given_choices::GivenChoices;
-use crate::illustrator::Illustrator;
 use crate::messages_in_flight::{FlightView, Flights};
 use crate::network::Network;
 use crate::node_hardware::{Condition, NodeHardware, TimerView};
@@ -273,24 +272,11 @@ impl World {
     /// What the protocol shows in the picture of this moment.
     #[must_use]
     pub fn illustrate(&self, now: Time, past: &dyn Past, focus: &str) -> Illustration {
-        self.illustrate_by(None, now, past, focus)
-    }
-
-    /// The same, by an [`Illustrator`] if it is that of this world's protocol.
-    #[must_use]
-    pub fn illustrate_by(
-        &self,
-        illustrator: Option<Illustrator>,
-        now: Time,
-        past: &dyn Past,
-        focus: &str,
-    ) -> Illustration {
         let now = now.max(self.state.now);
         let clocks = self.clocks_at(now);
         let flights: Vec<FlightView> = self.flights().collect();
         let around = (&self.state.members[..], now, &clocks[..], past, focus);
-        let by_illustrator = illustrator.and_then(|it| it.0(self.protocol.any(), around, &flights));
-        by_illustrator.unwrap_or_else(|| self.protocol.illustrate(around, &flights))
+        self.protocol.illustrate(around, &flights)
     }
 
     /// See [`Protocol::absent_nodes`].

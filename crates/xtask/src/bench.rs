@@ -182,7 +182,7 @@ pub(crate) fn module(build: PageBuild) -> Result<PathBuf> {
         } else {
             // With the page's features, all below the lab is taken from the page's build. The page
             // itself has no library, and is not compiled.
-            cargo.args(["--package", build::PAGE, "--features", "faultline-sim/usual-view"]);
+            cargo.args(["--package", build::PAGE]);
             // The lab is compiled anew, without chunks. It only starts the runs that are compared.
             for package in ["faultline-core", "faultline-ask", "faultline-teaching", BENCH_PACKAGE]
             {

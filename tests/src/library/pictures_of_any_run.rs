@@ -6,6 +6,7 @@ use crate::parallel::for_each_on_all_cores;
 use crate::support::iterations::{in_turn, iterations};
 use faultline_kernel::Time;
 use faultline_lab::chaos::ExtremeRun;
+use faultline_lab::picture::Figures;
 use faultline_lab::picture::{Point, Shape};
 use faultline_lab::{Input, Scenario, Session, protocols};
 use std::collections::BTreeSet;
@@ -70,7 +71,7 @@ fn check_focus(id: &str, session: &mut Session, times_ms: &[u64]) {
             earlier.clone_from(&picture);
             let mut shapes = picture.marks.iter().flat_map(|mark| &mark.shapes);
             assert_eq!(shapes.find(|shape| !is_finite(shape)), None, "{id}");
-            let table = session.figure_table().concat();
+            let table = session.figure_table(Figures::ALL).concat();
             let all = table.iter().chain(&picture.left_out).map(String::as_str);
             let mut all = all.chain(texts(&picture, |_| true));
             assert_eq!(all.find(|text| text.contains("-picture-")), None, "{id}");

@@ -3,6 +3,7 @@
 use crate::parallel::for_each_on_all_cores;
 use crate::support::library_scenarios::sampled_scenarios;
 use faultline_lab::lower_views::{self, TableCell};
+use faultline_lab::picture::Figures;
 use faultline_lab::picture::{Picture, Point, Shape};
 use faultline_lab::{Command, NodeId, Scenario, Session, Time, playground, protocols};
 use std::collections::BTreeSet;
@@ -49,7 +50,7 @@ pub(super) fn drawn(picture: Picture) -> Vec<String> {
 /// The texts of the pictures, tables, panels and sentences of a moment.
 pub(super) fn all_texts(session: &Session) -> Vec<String> {
     let mut texts = SIZES.map(|size| drawn(session.picture(size))).concat();
-    texts.extend(session.figure_table().concat());
+    texts.extend(session.figure_table(Figures::ALL).concat());
     for (heading, cells) in lower_views::table(session, 20).rows {
         texts.extend([heading.name, heading.short_name]);
         for cell in cells {

@@ -3,6 +3,7 @@
 use super::given_names::{drawn, session_at};
 use super::holds;
 use faultline_lab::drawing::{StoryDrawing, StoryOptions, StoryViewKind, Theme};
+use faultline_lab::picture::Figures;
 use faultline_lab::picture::{Picture, Point, Rect, Shape, Subject};
 use faultline_lab::{HeadlessRun, NodeId, Scenario, Session};
 
@@ -121,7 +122,9 @@ fn the_view_grows_step_by_step_and_its_nodes_stay() {
     let has_crash = |picture: &Picture| drawn(picture.clone()).contains(&"crashed".to_owned());
     assert_eq!([&first, &second].map(has_crash), [false, true]);
     assert!(second.marks.iter().any(|mark| mark.subject == Subject::Node(NodeId(2))));
-    assert!(at_step(&scenario, 1).figure_table().concat().contains(&"crashed".to_owned()));
+    assert!(
+        at_step(&scenario, 1).figure_table(Figures::ALL).concat().contains(&"crashed".to_owned())
+    );
 }
 
 #[test]

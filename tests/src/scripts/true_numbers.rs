@@ -6,6 +6,7 @@ use super::{holds, run};
 use faultline_kernel::Value;
 use faultline_lab::drawing::STAGE_SIZE;
 use faultline_lab::metrics::measure;
+use faultline_lab::picture::Figures;
 use faultline_lab::{Scenario, Session, Time, library_scenario};
 use faultline_protocols::balancer::Policy;
 use faultline_sim::EventKind;
@@ -20,7 +21,7 @@ fn in_view(view: &str, lines: &str) -> Session {
 
 /// The heights of the bars in a figure.
 fn bars(session: &Session) -> Vec<u32> {
-    session.figure_table().iter().filter_map(|row| row.get(1)?.parse().ok()).collect()
+    session.figure_table(Figures::ALL).iter().filter_map(|row| row.get(1)?.parse().ok()).collect()
 }
 
 fn metric(scenario: &Scenario, until: Time, id: &str) -> f64 {

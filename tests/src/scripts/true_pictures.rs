@@ -3,6 +3,7 @@
 use super::given_names::{all_texts, drawn, session_at};
 use faultline_lab::drawing::{STAGE_SIZE, StoryDrawing, StoryOptions, Theme};
 use faultline_lab::lower_views::{self, TableCell};
+use faultline_lab::picture::Figures;
 use faultline_lab::picture::Shape;
 use faultline_lab::{Session, library_scenario, playground, script};
 
@@ -37,7 +38,7 @@ fn the_entries_of_a_crashed_server_stay_as_it_last_knew_them() {
         );
         for view in ["graph", "overview", "logs"] {
             session.set_focus(view);
-            let table = session.figure_table();
+            let table = session.figure_table(Figures::ALL);
             let own = table.iter().find(|it| it[0].starts_with(["A", "B", "C"][row])).expect(view);
             let own = own.join("|");
             let (_, look) = own.split_once("x=1").expect(&own);

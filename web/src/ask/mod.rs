@@ -16,11 +16,12 @@ mod table;
 mod tools;
 
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Session, load_protocol};
+use crate::base::lab::Session;
 use crate::base::words;
 use crate::browser::chunk::chunk;
 use crate::browser::mount_page::add_styles;
 use crate::browser::page_url;
+use crate::browser::run_chunks::load_protocol;
 use crate::state::lab_handle::{LabHandle, opened_runs};
 use std::sync::Once;
 use wasm_bindgen_futures::spawn_local;

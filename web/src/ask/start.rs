@@ -3,8 +3,9 @@
 
 use crate::actions::course_place::offers_solver;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Session, load_protocol};
+use crate::base::lab::Session;
 use crate::browser::chunk::chunk;
+use crate::browser::run_chunks::load_protocol;
 use crate::state::lab_handle::{LabHandle, opened_runs};
 use faultline_lab::ask::{Question, StartWarning, start_warning};
 use std::cell::{Cell, RefCell};

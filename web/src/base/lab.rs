@@ -5,7 +5,7 @@ pub(crate) use faultline_lab::{
     FieldRow, Input, LibraryRow, MarkLevel, MessageId, MessageState, NodeId, PropertyRow,
     QuestionView, RequestRow, RequestState, RoleShape, Scenario, Scene, SceneMessage, SceneNode,
     Session, StepView, StoredIn, StoryPhase, StoryView, TaskState, TaskView, Tempo, Time, library,
-    link, load_protocol, missing_protocol, protocol_title, read_json,
+    link, missing_protocol, protocol_title, read_json,
 };
 
 /// The id of the protocol that plays recordings.

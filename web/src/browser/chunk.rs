@@ -14,8 +14,6 @@ macro_rules! chunk {
 
                 #[wasm_split($module, fallible)]
                 fn fetch() -> Result<&'static $type, SplitLoaderError> {
-                    // Whatever scenario a chunk reads or makes, it can unpack and check it.
-                    faultline_lab::link::enable_reader();
                     Ok(&$table)
                 }
 

@@ -2,6 +2,7 @@
 
 use super::documents::call;
 use crate::base::lab::{Session, StoryPhase};
+use crate::browser::run_chunks::loaded_figures;
 use crate::opening::local_files;
 use crate::state::lab_handle::LabHandle;
 use faultline_lab::drawing::{STAGE_SIZE, Still, Theme};
@@ -19,7 +20,7 @@ pub(super) const PICTURE_SHARPNESS: f64 = 2.0;
 /// steps of a story, and without one, the caption says what just happened.
 pub(super) fn still(lab: &LabHandle) -> Still {
     let size = lab.with_painter(|painter| painter.viewport.picture_size()).unwrap_or(STAGE_SIZE);
-    let mut still = lab.read(|session| Still::of_session(session, size));
+    let mut still = lab.read(|session| Still::of_session(session, loaded_figures(), size));
     if let Some(caption) = authors_caption(lab) {
         still.sentence = caption;
     }

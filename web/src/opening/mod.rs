@@ -12,8 +12,6 @@ mod host_steps;
 pub(crate) mod link_writing;
 pub(crate) mod local_files;
 mod scenario_files;
-pub(crate) mod sequence_view;
-pub(crate) mod pointing;
 pub(crate) mod scenario_loading;
 pub(crate) mod script_player;
 pub(crate) mod single_file;

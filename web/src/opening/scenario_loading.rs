@@ -4,9 +4,9 @@
 use crate::actions::course_place::{COURSES_LINK, PRACTICE_LINK};
 use crate::actions::scenario_request::{OpeningStatus, ScenarioRequest, Source};
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Scenario, link, load_protocol, missing_protocol, protocol_title};
+use crate::base::lab::{Scenario, link, missing_protocol, protocol_title};
 use crate::base::words;
-use crate::browser::chunk::chunk;
+use crate::browser::run_chunks::{figures, load_protocol, sequence_diagram};
 use crate::browser::{loader, page_url};
 use crate::concepts::{self, Fetched};
 use crate::opening::banners::loading_text;
@@ -14,26 +14,14 @@ use crate::opening::link_writing::link_writer;
 use crate::opening::scenario_files::scenario_files;
 use crate::opening::script_player;
 use crate::opening::warnings::unknown_fragment_text;
-use crate::opening::{pointing, sequence_view};
 use crate::state::tours::TOUR_PREFIX;
+use faultline_lab::first_protocol;
 use faultline_lab::playground::{STARTS, load_playground};
 use gloo::timers::callback::Timeout;
 use std::cell::Cell;
 use std::pin::Pin;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
-
-/// Finds the scenario that is nearest to a refused link, with a sentence about it.
-pub(crate) type NearestScenario = fn(&str) -> Option<(Scenario, String)>;
-
-/// Like every chunk, this one also unpacks records and checks scenarios.
-static LINK_READER: NearestScenario = link::with_nearest_size;
-
-chunk!(
-    link_reader,
-    crate::opening::scenario_loading::LINK_READER,
-    crate::opening::scenario_loading::NearestScenario
-);
 
 /// Loading is shown if it takes longer than this, in milliseconds.
 pub(crate) const SLOW_MS: u32 = 200;
@@ -174,7 +162,7 @@ impl ScenarioRequest {
             _ if self.warning.is_some() => self.warning.clone(),
             _ if self.script.is_some() || self.asks_to_write() || self.source.is_tour() => None,
             Source::Link(fragment) => {
-                let nearest = link_reader::loaded().and_then(|nearest| nearest(fragment));
+                let nearest = link::with_nearest_size(fragment);
                 words::join_sentences([
                     nearest.map(|(_, said)| said),
                     unknown_fragment_text(fragment),
@@ -219,18 +207,9 @@ impl ScenarioRequest {
 
 impl Source {
     async fn load_and_read(&self, load_swarm_page: LoadSwarmPage) -> LoadOutcome {
-        if let Self::Link(text) = self
-            && link_reader::loaded().is_none()
-            && link::waits_for_reader(text)
-            // The player brings all that a readable script needs.
-            && !link::waits_for_player(text)
-            && !link_reader::load().await
-        {
-            return LoadOutcome::Unavailable;
-        }
-        if matches!(self, Self::Link(text) if link::waits_for_player(text))
+        if matches!(self, Self::Link(text) if link::needs_player(text))
             && !script_player::load().await
-            // A tour may have brought a player too, which only gives no advice.
+            // A tour may have brought the player too.
             && !faultline_lab::script::has_player()
         {
             return LoadOutcome::Unavailable;
@@ -254,8 +233,7 @@ impl Source {
         let mut scenario = self.read();
         if let (Self::Link(text), true) = (self, scenario.is_err())
             && text.contains("n=")
-            && link_reader::load().await
-            && let Some((nearest, _)) = link_reader::loaded().and_then(|nearest| nearest(text))
+            && let Some((nearest, _)) = link::with_nearest_size(text)
         {
             scenario = Ok(nearest);
         }
@@ -354,13 +332,15 @@ fn may_quote_other_parts(scenario: &Scenario) -> bool {
         || scenario.steps.iter().any(|step| is_unknown(&step.text))
 }
 
-/// Loads the views of a scenario, because the first load can draw only the usual one, and
-/// nothing that a step points at; `false` if that fails.
+/// Loads the code that draws the figures of a scenario; `false` if that fails.
 pub(crate) async fn load_views(scenario: &Scenario) -> bool {
-    if scenario.has_only_usual_view() {
-        let points = !scenario.steps.is_empty();
-        return !(points && faultline_lab::picture::needs_pointing(&scenario.protocol))
-            || pointing::load().await;
+    // The graph of the first protocol has only a grid.
+    if scenario.protocol == first_protocol() && scenario.has_only_usual_view() {
+        return true;
     }
-    load_protocol(&scenario.protocol).await && sequence_view::load_for(scenario).await
+    if scenario.has_sequence_view() {
+        sequence_diagram::load().await
+    } else {
+        figures::load().await
+    }
 }

@@ -2,9 +2,10 @@
 //! meets one. Nothing of them is sent anywhere, or stored.
 
 use crate::actions::scenario_request::Source;
-use crate::base::lab::{RECORDING, load_protocol};
+use crate::base::lab::RECORDING;
 use crate::browser::chunk::chunk;
 use crate::browser::loader;
+use crate::browser::run_chunks::load_protocol;
 use crate::opening::local_files;
 use crate::opening::scenario_loading::{LoadOutcome, Loading};
 use faultline_lab::course::FileKind;

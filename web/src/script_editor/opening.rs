@@ -2,8 +2,8 @@
 
 use super::{drafts, examples, field};
 use crate::actions::scenario_request::{ScenarioRequest, Source};
-use crate::base::lab::load_protocol;
 use crate::base::words;
+use crate::browser::run_chunks::{load_protocol, sequence_diagram};
 use crate::browser::{mount_page, page_url};
 use crate::opening::scenario_loading::LoadOutcome;
 use faultline_lab::{ScenarioFile, script};
@@ -46,8 +46,6 @@ pub(super) fn prepare() {
     static STYLES_AND_TEXTS: Once = Once::new();
     STYLES_AND_TEXTS.call_once(|| {
         script::enable_player();
-        faultline_lab::picture::enable_sequence_view();
-        faultline_lab::picture::enable_pointing();
         words::add(include_str!(concat!(env!("OUT_DIR"), "/script.txt")));
         crate::dialog::add_frame_styles();
         // Without its styles the editor is ugly, and still works.
@@ -80,16 +78,16 @@ fn wrong_script(source: &Source) -> Option<String> {
     }
 }
 
-/// The protocol that has to be loaded before a text is played. The first load has only a part of
-/// the first one, without the views that a line may ask for.
+/// The protocol that has to be loaded before a text is played. That holds for the first protocol
+/// too, because any line may ask for a view whose figure is not in the first load.
 pub(super) fn missing_protocol(text: &str) -> Option<&'static str> {
     let protocol = script::protocol(Some(text).filter(|it| it.len() <= script::BYTES_MAX)?)?;
     LOADED.with_borrow(|loaded| (!loaded.contains(&protocol)).then_some(protocol))
 }
 
-/// Loads a protocol; `false` if that fails.
+/// Loads a protocol with all its views; `false` if that fails.
 pub(super) async fn load(protocol: &'static str) -> bool {
-    let is_loaded = load_protocol(protocol).await;
+    let is_loaded = load_protocol(protocol).await && sequence_diagram::load().await;
     LOADED.with_borrow_mut(|loaded| loaded.extend(is_loaded.then_some(protocol)));
     is_loaded
 }

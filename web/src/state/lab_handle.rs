@@ -6,6 +6,7 @@ mod story;
 use crate::base::lab::{Command, NodeId, Scenario, Session};
 use crate::base::node_names::NodeNames;
 use crate::browser::mount_page;
+use crate::browser::run_chunks::loaded_figures;
 use crate::browser::{clock, page_url};
 use crate::diagram::geometry::Point;
 use crate::diagram::painter::Painter;
@@ -363,13 +364,17 @@ impl LabHandle {
         let is_moving = self.with_painter(|painter| {
             // The prerendered opening was drawn for a stage of another size.
             if let Some([width, height]) = mount_page::take_opening_size() {
-                let seen = self.read(|session| session.picture(Point::new(width, height)));
+                let seen = self.read(|session| {
+                    session.picture_with(loaded_figures(), Point::new(width, height))
+                });
                 painter.animator.start_from(seen, painter.viewport.size);
             }
             if self.read(|session| painter.continuity.is_broken_by(session)) {
                 painter.animator.interrupt();
             }
-            let picture = self.read(|session| session.picture(painter.viewport.picture_size()));
+            let picture = self.read(|session| {
+                session.picture_with(loaded_figures(), painter.viewport.picture_size())
+            });
             painter.draw(picture, clock::now_ms());
             painter.is_moving
         });

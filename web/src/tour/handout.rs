@@ -1,9 +1,9 @@
 //! What a tour's handout has: a page for the teacher, and all its scripts.
 
 use super::contents::Tour;
-use crate::base::lab::load_protocol;
 use crate::base::words;
 use crate::browser::clock::end_of_task;
+use crate::browser::run_chunks::load_protocol;
 use crate::dialog::share::HandoutContent;
 use crate::opening::scenario_loading::load_views;
 use faultline_lab::script;

@@ -5,8 +5,9 @@ use super::homework::{COURSE, without_spoilers};
 use super::record::Record;
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::tour_place::TourPlace;
-use crate::base::lab::{Scenario, link, load_protocol};
+use crate::base::lab::{Scenario, link};
 use crate::base::words;
+use crate::browser::run_chunks::load_protocol;
 use crate::browser::{mount_page, page_url};
 use crate::glossary::glossary;
 use crate::opening::scenario_loading::{LoadOutcome, load_views};
@@ -19,7 +20,7 @@ use std::sync::Once;
 pub(super) fn prepare() {
     static STYLES_AND_TEXTS: Once = Once::new();
     STYLES_AND_TEXTS.call_once(|| {
-        script::enable_player_without_advice();
+        script::enable_player();
         words::add(include_str!(concat!(env!("OUT_DIR"), "/tour.txt")));
         // Without its styles a tour is ugly, and still works.
         let _ = mount_page::add_styles(include_str!("tour.css"));

@@ -8,9 +8,10 @@
 
 use super::lower_view::LowerViewProps;
 use crate::actions::user_actions::{OtherRun, UserAction};
-use crate::base::lab::{CellState, Command, Scenario, Session, load_protocol};
+use crate::base::lab::{CellState, Command, Scenario, Session};
 use crate::base::node_names::NodeNames;
 use crate::base::words;
+use crate::browser::run_chunks::load_protocol;
 use crate::diagram::painter::Painter;
 use crate::state::lab_handle::LabHandle;
 use crate::widgets::shared_widgets::close_button;

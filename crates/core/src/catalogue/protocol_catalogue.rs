@@ -40,10 +40,6 @@ pub(crate) struct ProtocolBundle {
     pub(crate) former_words: &'static LazyLock<MessageTable>,
     /// Its scenarios, in the order of the library.
     pub(crate) scenarios: &'static [BundledScenario],
-    /// The code of its figures, in a type that only the layout knows.
-    pub(crate) picture_kit: &'static (dyn std::any::Any + Sync + Send),
-    /// All its views. Guests need none, and the first load of the page has only the usual view.
-    illustrator: Option<faultline_sim::Illustrator>,
     /// Its playground. Guests have none, and neither has the first load of the page.
     pub(crate) narrator: Option<faultline_sim::Narrator>,
     /// The scenes with which that can start, each with its JSON.
@@ -161,11 +157,6 @@ pub(crate) fn entry(id: &str) -> Option<&'static LoadableProtocol> {
     CATALOGUE.iter().find(|entry| entry.id == id)
 }
 
-/// What shows a protocol in any of its views, if that is loaded.
-pub(crate) fn illustrator(id: &str) -> Option<faultline_sim::Illustrator> {
-    entry(id)?.bundle()?.illustrator
-}
-
 /// The protocols that are loaded.
 pub(crate) fn protocols() -> impl Iterator<Item = &'static ProtocolEntry> {
     entries().iter().filter_map(|entry| Some(entry.bundle()?.protocol))
@@ -192,7 +183,7 @@ pub async fn load(protocol: &str) -> bool {
 }
 
 /// Loads what the playground of a protocol needs. For the first protocol that is much less than
-/// its stories and its other views. Returns `false` if that fails.
+/// its stories. Returns `false` if that fails.
 pub async fn load_playground(protocol: &str) -> bool {
     #[cfg(feature = "chunks")]
     if protocol == CATALOGUE[0].id && CATALOGUE[0].loaded.get().is_none() {

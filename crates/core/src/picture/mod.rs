@@ -4,10 +4,10 @@
 //! run and its scenario.
 
 mod direction;
+mod figures;
 mod former_wordings;
 mod hiding;
 mod history;
-mod kit;
 mod message_words;
 pub(crate) mod premise;
 mod causes;
@@ -23,13 +23,11 @@ pub use faultline_picture::{
     PossibleTarget, Rect, SIZE_MAX, SIZE_MIN, Shape, Subject,
 };
 pub use faultline_picture::{animation, partition};
-pub(crate) use kit::ALL_FIGURES;
-#[cfg(feature = "chunks")]
-pub(crate) use kit::GRIDS_ONLY;
-pub use kit::{enable_pointing, enable_sequence_view, needs_pointing};
+pub use figures::Figures;
 pub(crate) use message_words::{leader_colours, message_words};
 
 use crate::base::scene::Scene;
+use crate::catalogue::words;
 use crate::run::scenario_run::ScenarioRun;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{Bars, Card, Figure, FigurePlace, LaneMessages, ViewSubject};
@@ -45,12 +43,14 @@ pub(crate) fn lay_out(
     violations: &[u32],
     size: Point,
     direction: Direction<'_>,
+    figures: Figures,
 ) -> Picture {
     let mut quieter = hiding::of_scene(play, scene, direction);
     if let Some(timeout) = play.planned_timeout(direction.last_step_until(scene.moment.time)) {
         timeout.drain_rings(quieter.get_or_insert_with(|| scene.clone()));
     }
-    with_plan(play, quieter.as_ref().unwrap_or(scene), violations, size, direction, false).0
+    let scene = quieter.as_ref().unwrap_or(scene);
+    with_plan(play, scene, violations, size, direction, figures, false).0
 }
 
 /// Lays a scene out on the plan for all that its story shows. With `lists_targets`, it also finds
@@ -61,6 +61,7 @@ fn with_plan(
     violations: &[u32],
     size: Point,
     direction: Direction<'_>,
+    figures: Figures,
     lists_targets: bool,
 ) -> (Picture, Vec<PossibleTarget>) {
     let throughout = direction.hidden_throughout();
@@ -70,19 +71,22 @@ fn with_plan(
     if lists_targets {
         run.labels = layout::Labels::new(true);
     }
-    let sequence = reader.sequence(&mut run, direction, size);
+    let sequence = reader.sequence(&mut run, direction, size, figures);
     layout::complete(&mut run, size);
-    // It lacks its figure until the page has loaded the code for that.
-    let figure = sequence.as_deref().or_else(|| reader.figure(&run));
+    let figure = sequence.as_deref().or_else(|| reader.figure(&run, figures));
     let declared = if hidden == throughout || sequence.is_some() {
         layout::declare(&run, figure, size)
     } else {
         let reader = RunReader::new(play, scene, direction.scenario);
         let mut fullest = reader.shown_run(direction.hiding(&throughout), &[]);
         layout::complete(&mut fullest, size);
-        layout::declare(&fullest, reader.figure(&fullest), size)
+        layout::declare(&fullest, reader.figure(&fullest, figures), size)
     };
-    let picture = layout::lay_out(&run, figure, declared, kit::explaining(reader.kit));
+    let mut picture = layout::lay_out(&run, figure, declared);
+    let lacks_sequence = run.direction.view == SEQUENCE_VIEW && figures.sequence.is_none();
+    if lacks_sequence || (run.illustration.figure.is_some() && figure.is_none()) {
+        picture.left_out.push(words::plain("picture-figure"));
+    }
     let targets = if lists_targets { layout::possible_targets(&run, &picture) } else { Vec::new() };
     (picture, targets)
 }
@@ -95,7 +99,7 @@ pub(crate) fn with_targets(
     size: Point,
     direction: Direction<'_>,
 ) -> (Picture, Vec<PossibleTarget>) {
-    with_plan(play, scene, violations, size, direction, true)
+    with_plan(play, scene, violations, size, direction, Figures::ALL, true)
 }
 
 /// The chart beside the graph of a scene, if it has one.
@@ -129,15 +133,16 @@ pub(crate) fn figure_table(
     play: &ScenarioRun,
     scene: &Scene,
     direction: Direction<'_>,
+    figures: Figures,
 ) -> Vec<Vec<String>> {
     let reader = RunReader::new(play, scene, direction.scenario);
     let mut run = reader.shown_run(direction, &[]);
-    if let Some(sequence) = reader.sequence(&mut run, direction, SIZE_MAX) {
+    if let Some(sequence) = reader.sequence(&mut run, direction, SIZE_MAX, figures) {
         return sequence.table(&run);
     }
     // Such a figure only repeats the logs that are in the rows of the nodes.
     let is_repeated = run.illustration.graph.as_ref().is_some_and(|graph| graph.figure_has_logs);
-    let figure = reader.figure(&run).filter(|_| !is_repeated);
+    let figure = reader.figure(&run, figures).filter(|_| !is_repeated);
     let of_figure = figure.map(|figure| figure.table(&run)).unwrap_or_default();
     // The figure of a view says what its nodes hold.
     let has_nodes = run.direction.view.is_empty() || of_figure.is_empty();

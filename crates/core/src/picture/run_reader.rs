@@ -1,11 +1,10 @@
 //! Reads from a run what the layout asks for.
 
 use super::direction::Direction;
-use super::kit::{self, PictureKit};
+use super::figures::Figures;
 use super::{hiding, premise, stale_reads};
 use crate::Scenario;
 use crate::base::scene::{MessageId, Scene};
-use crate::catalogue::protocol_catalogue::{self, LoadableProtocol};
 use crate::catalogue::words::{self, TextArgument};
 use crate::run::event_text::EventFormatter;
 use crate::run::past_of_run::PastOfRun;
@@ -21,7 +20,6 @@ use faultline_picture::internal::{
 };
 use faultline_sim::internal::Reception;
 use faultline_sim::{ClientId, EventKind, Input, Log, LossReason, Party, Record};
-use std::any::Any;
 use std::cell::{Cell, OnceCell};
 
 /// Among how many events past messages and clients are looked for.
@@ -35,7 +33,6 @@ pub(crate) struct RunReader<'a> {
     pub(super) play: &'a ScenarioRun,
     pub(super) scene: &'a Scene,
     scenario: &'a Scenario,
-    pub(super) kit: Option<&'static PictureKit>,
     guest_figure: Option<Box<dyn Drawn>>,
     stale_reads: OnceCell<Vec<PastRequest>>,
     /// The answers that the protocol itself calls wrong.
@@ -46,13 +43,10 @@ pub(crate) struct RunReader<'a> {
 
 impl<'a> RunReader<'a> {
     pub(super) fn new(play: &'a ScenarioRun, scene: &'a Scene, scenario: &'a Scenario) -> Self {
-        let entry = protocol_catalogue::entry(play.protocol.about.id);
-        let bundle = entry.and_then(LoadableProtocol::bundle);
-        let kit = bundle.and_then(|bundle| <dyn Any>::downcast_ref(bundle.picture_kit));
         let guest = play.protocol.hooks();
         let guest_figure = guest.and_then(|it| (it.figure)(scenario, scene.moment.time));
         let (stale_reads, wrong_answers, is_unnumbered) = Default::default();
-        Self { play, scene, scenario, kit, guest_figure, stale_reads, wrong_answers, is_unnumbered }
+        Self { play, scene, scenario, guest_figure, stale_reads, wrong_answers, is_unnumbered }
     }
 
     /// All that the picture shows. `violations` are the events in which properties broke.
@@ -108,8 +102,9 @@ impl<'a> RunReader<'a> {
         run: &mut ShownRun<'_>,
         direction: Direction<'_>,
         size: Point,
+        figures: Figures,
     ) -> Option<Box<dyn Drawn>> {
-        let read = kit::sequence_view().filter(|_| run.direction.view == super::SEQUENCE_VIEW)?;
+        let read = figures.sequence.filter(|_| run.direction.view == super::SEQUENCE_VIEW)?;
         read(self, run, direction, size)
     }
 
@@ -134,16 +129,19 @@ impl<'a> RunReader<'a> {
         let (play, moment) = (self.play, self.scene.moment);
         let past = PastOfRun { play, events: moment.events, subject };
         let world = play.run.view();
-        let illustrator = protocol_catalogue::illustrator(self.about().id);
-        let mut illustration = world.illustrate_by(illustrator, moment.time, &past, view);
+        let mut illustration = world.illustrate(moment.time, &past, view);
         view_subject::bring_into(&mut illustration, subject);
         illustration
     }
 
     /// The code that draws the figure of a picture.
-    pub(super) fn figure<'b>(&'b self, run: &'b ShownRun<'_>) -> Option<&'b dyn Drawn> {
-        let figure = self.kit.zip(run.illustration.figure.as_ref());
-        figure.and_then(|(kit, figure)| (kit.figure)(figure)).or(self.guest_figure.as_deref())
+    pub(super) fn figure<'b>(
+        &'b self,
+        run: &'b ShownRun<'_>,
+        figures: Figures,
+    ) -> Option<&'b dyn Drawn> {
+        let figure = run.illustration.figure.as_ref().and_then(figures.of_protocol);
+        figure.or(self.guest_figure.as_deref())
     }
 
     pub(super) fn about(&self) -> &'static ProtocolInfo {

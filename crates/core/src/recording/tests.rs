@@ -1,4 +1,5 @@
 use super::*;
+use crate::picture::Figures;
 use crate::picture::{Point, Shape, Subject};
 use crate::{Command, Input, NodeId, OperationResult, why};
 use faultline_foreign::recording::TIME_US_MAX;
@@ -79,7 +80,7 @@ fn it_opens_at_its_first_finding_with_its_own_names_and_causes() {
 #[test]
 fn the_graph_has_the_last_line_of_a_log_and_keeps_the_client_in_a_partition() {
     let (session, size) = (partitioned(), Point::new(900.0, 520.0));
-    let table = session.figure_table();
+    let table = session.figure_table(Figures::ALL);
     assert!(table.iter().any(|row| row[0] == "c" && row[1].contains("hello")), "{table:?}");
     let picture = session.picture(size);
     for subject in [Subject::Partition, Subject::Node(NodeId(3))] {

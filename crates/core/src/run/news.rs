@@ -2,7 +2,6 @@
 //! matters, and which others are like it.
 
 use crate::base::scene::{MessageId, MessageState, SceneMessage};
-use crate::catalogue::protocol_catalogue;
 use crate::run::past_of_run::PastOfRun;
 use crate::run::scenario_run::{ScenarioRun, mean_latency};
 use faultline_kernel::illustration::ViewSubject;
@@ -41,8 +40,7 @@ impl ScenarioRun {
         }
         let past =
             PastOfRun { play: self, events: world.events(), subject: &ViewSubject::default() };
-        let illustrator = protocol_catalogue::illustrator(self.protocol.about.id);
-        let named = world.illustrate_by(illustrator, world.now(), &past, "").news;
+        let named = world.illustrate(world.now(), &past, "").news;
         let answers_news = |flight: &FlightView| {
             let cause = log.get(flight.sent_by).and_then(|send| log.get(send.cause));
             let asked = cause.filter(|cause| cause.kind() == EventKind::Deliver);

@@ -8,31 +8,13 @@ use crate::scenario::story::check_steps;
 use crate::scenario::swarm_validation;
 use crate::scenario::{BRANCHES_MAX, Branch, FORMAT, Scenario};
 use faultline_kernel::{ProtocolInfo, RngVersion};
-use std::sync::OnceLock;
-
-type Check = fn(&Scenario) -> Result<(), Error>;
-
-/// Set once a program with chunks has the code of the checks.
-static CHECK: OnceLock<Check> = OnceLock::new();
 
 impl Scenario {
-    pub(crate) fn enable_checks() {
-        CHECK.get_or_init(|| Self::check_all);
-    }
-
     /// Checks every number and every name, so that nothing can fail later.
     ///
     /// # Errors
     /// What is wrong and where.
     pub fn check(&self) -> Result<(), Error> {
-        if cfg!(feature = "chunks") {
-            // Before any chunk there are only scenarios of the library, which the tests check.
-            return CHECK.get().map_or(Ok(()), |check| check(self));
-        }
-        self.check_all()
-    }
-
-    fn check_all(&self) -> Result<(), Error> {
         self.check_versions()?;
         let protocol = protocol_catalogue::protocol(&self.protocol)
             .map_err(|error| error.within("protocol"))?;

@@ -6,7 +6,7 @@ use crate::base::panels_and_rows::{
 };
 use crate::base::scene::{MessageId, Scene};
 use crate::catalogue::words;
-use crate::picture::{self, Picture, Point};
+use crate::picture::{self, Figures, Picture, Point};
 use crate::run::branch_run::BranchRun;
 use crate::run::contradicting_entries::ContradictingEntries;
 use crate::run::event_text::EventFormatter;
@@ -56,9 +56,15 @@ impl Session {
     /// The picture of this moment on a stage of this size.
     #[must_use]
     pub fn picture(&self, size: Point) -> Picture {
+        self.picture_with(Figures::ALL, size)
+    }
+
+    /// The picture of this moment, with its figure if that is one of `figures`.
+    #[must_use]
+    pub fn picture_with(&self, figures: Figures, size: Point) -> Picture {
         let violations: Vec<u32> = self.broken().iter().map(|it| it.1.event).collect();
         let play = &self.branch_run().play;
-        picture::lay_out(play, &self.scene(), &violations, size, self.direction())
+        picture::lay_out(play, &self.scene(), &violations, size, self.direction(), figures)
     }
 
     /// The picture as a panel of a strip, which also has the messages after a time.
@@ -66,7 +72,7 @@ impl Session {
         let violations: Vec<u32> = self.broken().iter().map(|it| it.1.event).collect();
         let play = &self.branch_run().play;
         let direction = self.direction().with_recap(time);
-        picture::lay_out(play, &self.scene(), &violations, size, direction)
+        picture::lay_out(play, &self.scene(), &violations, size, direction, Figures::ALL)
     }
 
     /// The sequence diagram from a time up to this moment. `letters` has the times of its steps.
@@ -147,8 +153,8 @@ impl Session {
     /// The figure of this moment as a table, whose first row has the headings: its text for screen
     /// readers. Empty if the picture has no figure.
     #[must_use]
-    pub fn figure_table(&self) -> Vec<Vec<String>> {
-        picture::figure_table(&self.branch_run().play, &self.scene(), self.direction())
+    pub fn figure_table(&self, figures: Figures) -> Vec<Vec<String>> {
+        picture::figure_table(&self.branch_run().play, &self.scene(), self.direction(), figures)
     }
 
     /// The logs of all nodes, or their fields, in at most so many columns.

@@ -169,7 +169,8 @@ fn start_of(protocol: &str, id: &str) -> Option<&'static str> {
 }
 
 /// The id of the protocol that every program has.
-pub(crate) fn first_protocol() -> &'static str {
+#[must_use]
+pub fn first_protocol() -> &'static str {
     protocol_catalogue::entries()[0].id
 }
 

@@ -35,7 +35,6 @@ use from_library::{check_names_a_run, decode_library_link};
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
 use serde_json::{Map, Value};
-use std::sync::OnceLock;
 
 /// Some programs cut links with more characters than this.
 pub const LENGTH_WARNING: usize = 2_000;
@@ -110,8 +109,8 @@ pub(crate) fn protocol_of(fragment: &str) -> Option<String> {
     }
     // The `p=` after a record is the first thing that is lost when a link is cut.
     let in_record = match fragment.strip_prefix(RECORD_PREFIX) {
-        Some(record) if inflater().is_some() => protocol_of_json(&unpack(record).ok()?),
-        _ => None,
+        Some(record) => protocol_of_json(&unpack(record).ok()?),
+        None => None,
     };
     in_record.or_else(|| parameter(fragment, "p=").map(str::to_owned))
 }
@@ -156,9 +155,6 @@ pub fn decode(fragment: &str) -> Result<Scenario, Error> {
         (player.check_is_link)(fragment)?;
     }
     let fragment = &*clean(fragment)?;
-    if inflater().is_none() && !changes_nothing(fragment) {
-        return Err(no_reader());
-    }
     if let Some(script) = fragment.strip_prefix(SCRIPT_PREFIX) {
         return (stored::player()?.read_readable)(script).map_err(|error| error.within("the link"));
     }
@@ -234,60 +230,26 @@ fn decode_record(record: &str) -> Result<Scenario, Error> {
 /// The text in a record, which other parameters may follow.
 pub fn unpack(record: &str) -> Result<String, Error> {
     let record = record.split_once('&').map_or(record, |(record, _)| record);
-    let inflate = inflater().ok_or_else(no_reader)?;
     // A record that begins with `3D` looks like quoted-printable, and has lost that.
     inflate(record).or_else(|error| inflate(&["3D", record].concat()).map_err(|_| error))
 }
 
-type Inflate = fn(&str) -> Result<String, Error>;
-
-static INFLATER: OnceLock<Inflate> = OnceLock::new();
-
-/// The first load of the page opens only the scenarios of the library, as they are. It has no code
-/// that unpacks a record or checks a scenario: every chunk calls this when it arrives.
-pub fn enable_reader() {
-    INFLATER.get_or_init(|| inflate);
-    Scenario::enable_checks();
-}
-
-/// Whether reading this text waits for [`enable_reader`].
+/// Whether reading this text takes the player of scripts.
 #[must_use]
-pub fn waits_for_reader(text: &str) -> bool {
-    inflater().is_none() && !clean(text).is_ok_and(|fragment| changes_nothing(&fragment))
-}
-
-/// Whether reading this text waits for [`crate::script::enable_player`]. For a record that is known
-/// once the reader is there.
-#[must_use]
-pub fn waits_for_player(text: &str) -> bool {
+pub fn needs_player(text: &str) -> bool {
     let is_script = |record: &str| {
         unpack(record).and_then(|json| parse(&json)).is_ok_and(|it| stored::text_in(&it).is_some())
     };
-    stored::adviser().is_none()
-        && clean(text).is_ok_and(|fragment| {
-            has_words(text)
-                || fragment.starts_with(SCRIPT_PREFIX)
-                || fragment.strip_prefix(RECORD_PREFIX).is_some_and(is_script)
-        })
+    clean(text).is_ok_and(|fragment| {
+        has_words(text)
+            || fragment.starts_with(SCRIPT_PREFIX)
+            || fragment.strip_prefix(RECORD_PREFIX).is_some_and(is_script)
+    })
 }
 
 /// Whether a text has more than a link, which may be the lines of a script.
 fn has_words(text: &str) -> bool {
     text.trim_ascii().bytes().any(|byte| byte.is_ascii_whitespace())
-}
-
-fn changes_nothing(fragment: &str) -> bool {
-    let names =
-        |part: &str| part.is_empty() || part.starts_with("p=") || part.starts_with("scene=");
-    fragment.split('&').all(names)
-}
-
-fn no_reader() -> Error {
-    Error::new("the reader of links is not loaded")
-}
-
-fn inflater() -> Option<Inflate> {
-    if cfg!(feature = "chunks") { INFLATER.get().copied() } else { Some(inflate) }
 }
 
 /// Earlier releases wrote records that end in `_` or `-`, which GitHub and others leave out of a

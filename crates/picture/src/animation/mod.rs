@@ -13,7 +13,6 @@ mod sprite;
 
 pub use crate::base::keys::Key;
 pub use parts::{Whereabouts, whereabouts};
-pub(crate) use scrolling::expect_lanes;
 pub use sprite::SPEED_MAX;
 
 use crate::base::geometry::Point;

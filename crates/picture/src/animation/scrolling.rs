@@ -8,19 +8,9 @@ use crate::base::keys::Motion;
 use crate::base::shapes::{Mark, Picture, Shape};
 use std::mem::discriminant;
 use std::slice::from_ref;
-use std::sync::OnceLock;
 
 /// The time of a frame is taken to be at least this, in seconds.
 const FRAME_SECONDS_MIN: f32 = 1.0 / 60.0;
-
-type Follow = fn(&mut Scrolling, &mut Ghosts, &mut Picture, f32, bool);
-
-static FOLLOW: OnceLock<Follow> = OnceLock::new();
-
-/// Whatever draws lanes calls this, so that the code which follows them is in the same chunk.
-pub(crate) fn expect_lanes() {
-    FOLLOW.get_or_init(|| Scrolling::follow_shapes);
-}
 
 /// The shapes of the last frame, from back to front.
 #[derive(Default)]
@@ -47,18 +37,6 @@ impl Scrolling {
 
     /// Fades the new shapes of a picture in, unless it is the first, and those that are gone out.
     pub(super) fn follow(
-        &mut self,
-        ghosts: &mut Ghosts,
-        picture: &mut Picture,
-        seconds: f32,
-        is_first: bool,
-    ) {
-        if let Some(follow) = FOLLOW.get() {
-            follow(self, ghosts, picture, seconds, is_first);
-        }
-    }
-
-    fn follow_shapes(
         &mut self,
         ghosts: &mut Ghosts,
         picture: &mut Picture,

@@ -122,7 +122,6 @@ fn a_token_of_another_run_does_not_turn_into_what_appears() {
 }
 
 fn on_lanes(x: f32) -> Picture {
-    expect_lanes();
     let piece = Piece { motion: Motion::Scrolls, ..Piece::new(Key::of("lanes")) };
     picture(&[(piece, x, Colour::Ink)])
 }

@@ -17,7 +17,7 @@ mod details;
 mod disc_lines;
 mod discs;
 mod dots;
-pub(crate) mod explaining;
+pub(crate) mod explained;
 pub(crate) mod flights;
 pub(crate) mod forms;
 mod given_names;
@@ -70,7 +70,6 @@ pub(crate) struct Drawing<'a> {
     pub(crate) run: &'a ShownRun<'a>,
     pub(crate) graph: &'a Graph,
     pub(crate) places: Placement,
-    pub(crate) explaining: &'a explaining::Explaining,
 }
 
 /// What lies behind the nodes, and gets its words once they are drawn.
@@ -155,7 +154,7 @@ pub(crate) fn name_ground(drawing: &mut Drawing<'_>, ground: &Ground, flights: &
 /// Adds what stands beside the nodes: first what is explained, then the clients, then other rows.
 pub(crate) fn annotate(drawing: &mut Drawing<'_>) {
     details::draw_clocks(drawing);
-    (drawing.explaining.write_details)(drawing);
+    details::draw_named(drawing);
     clients::draw(drawing);
     details::draw_others(drawing);
     comparisons::draw_all(drawing);
@@ -165,7 +164,7 @@ pub(crate) fn annotate(drawing: &mut Drawing<'_>) {
 /// callout. While the run moves they come after it, or it would jump whenever one passes.
 pub(crate) fn name_pointed(drawing: &mut Drawing<'_>, flights: &[Flight]) {
     if drawing.is_still() {
-        (drawing.explaining.name_explained)(drawing, flights);
+        explained::name(drawing, flights);
     }
 }
 
@@ -176,9 +175,9 @@ pub(crate) fn name_lines(drawing: &mut Drawing<'_>, ground: &Ground, flights: &[
     }
     links::name_cuts(drawing, &ground.cuts);
     if !drawing.is_still() {
-        (drawing.explaining.name_explained)(drawing, flights);
+        explained::name(drawing, flights);
     }
-    (drawing.explaining.label_messages)(drawing, flights, false);
-    (drawing.explaining.name_traces)(drawing, flights, false);
+    message_labels::draw(drawing, flights, false);
+    traces::name(drawing, flights, false);
     tokens::draw(drawing, flights, false);
 }

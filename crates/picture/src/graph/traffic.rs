@@ -4,6 +4,7 @@ use super::Drawing;
 use super::chips::{self, Chip};
 use super::flights::{Fate, Flight, has_arrow_between, locate_all};
 use super::message_words::{described, name_of_lost};
+use super::past_messages;
 use super::placement::MANY;
 use crate::base::shapes::{Colour, Subject};
 use crate::input::scene::{MessageState, SceneMessage};
@@ -25,7 +26,7 @@ pub(crate) fn collect(drawing: &Drawing<'_>) -> Vec<Flight> {
             && (!is_swarming || message.kind.exchange_role == ExchangeRole::Request)
     };
     let news = run.scene.messages.iter().filter(|it| has_line(it)).count();
-    let mut flights = (drawing.explaining.messages_of_step)(drawing);
+    let mut flights = past_messages::of_step(drawing);
     let (past, mut arrows, mut colours) = (flights.len(), 0, Vec::new());
     for message in &run.scene.messages {
         let way @ (from, to) = (message.name.from, message.name.to);
@@ -53,7 +54,9 @@ pub(crate) fn collect(drawing: &Drawing<'_>) -> Vec<Flight> {
     drop_delivered_originals(&mut flights);
     let past = flights.partition_point(Flight::is_past);
     drop_stale_crosses(&mut flights, is_swarming);
-    (drawing.explaining.add_other_messages)(drawing, &mut flights);
+    flights.extend(past_messages::of_sentence(drawing, &flights));
+    past_messages::add_since_last_step(drawing, &mut flights);
+    past_messages::add_waiting(drawing, &mut flights);
     let current = Vec::from_iter(flights.extract_if(past.., |flight| !flight.is_past()));
     flights.extend(current);
     locate_all(drawing, &mut flights);

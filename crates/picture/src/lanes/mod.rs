@@ -28,7 +28,6 @@ mod table;
 mod way;
 mod widths;
 
-use crate::animation::expect_lanes;
 use crate::base::canvas::Canvas;
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
@@ -72,7 +71,6 @@ impl Drawn for Lanes {
     }
 
     fn draw(&self, canvas: &mut Canvas, run: &ShownRun<'_>, area: Rect) {
-        expect_lanes();
         let nodes = rows::arranged(run, self.nodes.clone());
         let rows = Rows::new(canvas, run, self, nodes, area);
         let left = heads::draw_names(canvas, run, &rows);
@@ -85,7 +83,6 @@ impl Drawn for Lanes {
         run: &ShownRun<'_>,
         area: Rect,
     ) -> Option<FigureStage> {
-        expect_lanes();
         let all = || run.scene.nodes.iter().map(|node| node.id);
         let others = || all().filter(|node| !self.nodes.contains(node) && !run.is_absent(*node));
         let aside = Aside::new(run, others().filter(|_| self.sets_others_aside), area);

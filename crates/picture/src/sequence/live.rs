@@ -4,7 +4,6 @@ use super::band::{self, Band};
 use super::positions::{INSET, Style};
 use super::sheet::{BAND_GAP, NARROW, Names, with_space_for_labels};
 use super::{End, Sequence};
-use crate::animation::expect_lanes;
 use crate::base::canvas::{Align, Canvas, DrawnNode};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
@@ -59,7 +58,6 @@ impl Drawn for Sequence {
         canvas.lines.append(&mut drawn.lines);
         canvas.nodes.append(&mut drawn.nodes);
         canvas.picture.has_lanes = true;
-        expect_lanes();
         if let Some(text) =
             self.footnotes.first().filter(|it| Font::SMALL.width(it) <= area.size().x)
         {

@@ -277,10 +277,6 @@ impl faultline_kernel::Protocol for Raft {
         picture::illustrate(moment)
     }
 
-    fn illustrate_usual(moment: &Illustrated<'_, Self>) -> Illustration {
-        picture::illustrate_usual(moment)
-    }
-
     fn reasons(delivery: &Delivery<'_, Self>) -> Option<Reasons> {
         Some(presentation::reasons::reasons(delivery))
     }

@@ -7,6 +7,7 @@ use crate::engine::random_sessions::{
 };
 use crate::support::random_commands::random_session;
 use faultline_lab::code::{self, Validity, Workload};
+use faultline_lab::picture::Figures;
 use faultline_lab::picture::Point;
 use faultline_lab::{Command, Input, NodeId, Session, Time, drawing, link, log_export};
 
@@ -19,7 +20,7 @@ fn seeking_calls_no_program() {
     for millis in [4_000, 10, 2_500, 7_000, 2_500] {
         apply(&mut session, Command::SeekTime(Time(millis * 1_000)));
         apply(&mut session, Command::StepBack);
-        seen.push(session.figure_table());
+        seen.push(session.figure_table(Figures::ALL));
     }
     assert!(seen[2] == seen[4] && seen[2] != seen[3]);
     assert_eq!(host.calls.get(), calls);

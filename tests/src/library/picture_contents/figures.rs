@@ -5,6 +5,7 @@ use crate::library::pictures::{go_to, outlines, picture_at};
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
 use faultline_lab::Scenario;
+use faultline_lab::picture::Figures;
 use faultline_lab::picture::{Paint, Picture, Point, Rect, Shape, Subject};
 
 fn shapes(picture: &Picture) -> impl Iterator<Item = &Shape> {
@@ -84,7 +85,8 @@ fn the_tables_have_the_levels_of_charts_and_the_units_of_bars() {
         let scenario = faultline_lab::library_scenario(protocol, story).expect("it is there");
         let mut session = open(&Scenario { steps: Vec::new(), ..scenario });
         go_to(&mut session, Time(400_000));
-        let table: Vec<String> = session.figure_table().iter().map(|row| row.join("|")).collect();
+        let table: Vec<String> =
+            session.figure_table(Figures::ALL).iter().map(|row| row.join("|")).collect();
         assert!(table.iter().any(|row| row.starts_with(start) && row.ends_with(end)), "{table:?}");
     }
 }

@@ -3,6 +3,7 @@
 use crate::library::pictures::{go_to, picture_at, texts};
 use crate::support::random_commands::{apply, open};
 use faultline_kernel::{NodeId, Time};
+use faultline_lab::picture::Figures;
 use faultline_lab::picture::{Colour, Paint, Picture, Point, Rect, Shape, Subject};
 use faultline_lab::{Command, Scenario, Session};
 use serde_json::{Value, json};
@@ -122,7 +123,8 @@ fn lanes_show_faults_and_tell_them_as_text() {
     assert!(texts(&picture, |it| matches!(it, Subject::Link(..))).contains(&"lost"));
     let words = [1, 2].map(|node| on_lane(&picture, node).join(" ").replace('\u{a0}', " "));
     assert_eq!(words, ["paused for 40 ms", "down for 50 ms crashed"]);
-    let rows: Vec<String> = session.figure_table().iter().map(|row| row.join("|")).collect();
+    let rows: Vec<String> =
+        session.figure_table(Figures::ALL).iter().map(|row| row.join("|")).collect();
     for row in
         ["10 ms||partition, until now", "20 ms|n1|stamp 20 ms to n2, lost", "50 ms|n3|crashed"]
     {
@@ -176,7 +178,8 @@ fn the_lane_of_a_client_tells_of_a_server_that_is_down() {
     let mut session = open(&Scenario::from_json(&scenario.to_string()).expect("it is sound"));
     go_to(&mut session, Time(30_000));
     assert!(!operation(&session.picture(LAPTOP), "read x → no answer").1);
-    let rows: Vec<String> = session.figure_table().iter().map(|row| row.join("|")).collect();
+    let rows: Vec<String> =
+        session.figure_table(Figures::ALL).iter().map(|row| row.join("|")).collect();
     assert!(rows.contains(&"20 ms|Client c1|read x → no answer, until 20 ms".into()), "{rows:?}");
 }
 

@@ -4,6 +4,7 @@ use super::other_runs::changed;
 use crate::library::pictures::{outlines, picture_at, texts};
 use crate::support::random_commands::{apply, open};
 use faultline_kernel::{NodeId, Time};
+use faultline_lab::picture::Figures;
 use faultline_lab::picture::{Picture, Point, Rect, Shape, Subject};
 use faultline_lab::{Command, Scenario};
 use std::collections::BTreeSet;
@@ -148,7 +149,8 @@ fn the_tables_of_ring_and_tree_say_who_owns_a_key_and_which_block_follows_which(
         let scenario = faultline_lab::library_scenario(protocol, story).expect("it is there");
         let mut session = open(&Scenario { steps: Vec::new(), ..scenario });
         apply(&mut session, Command::RunTo(Time(200_000)));
-        let table: Vec<String> = session.figure_table().iter().map(|row| row.join("|")).collect();
+        let table: Vec<String> =
+            session.figure_table(Figures::ALL).iter().map(|row| row.join("|")).collect();
         assert!(table.iter().any(|row| row.starts_with(start) && row.ends_with(end)), "{table:?}");
     }
 }

@@ -3,12 +3,13 @@
 use super::order::Order;
 use super::past_exams::{self, Action};
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{load_protocol, protocol_title};
+use crate::base::lab::protocol_title;
 use crate::base::words;
 use crate::browser::clock::end_of_task;
 use crate::browser::mount_page::add_styles;
 use crate::browser::page_url;
 use crate::browser::printing::print;
+use crate::browser::run_chunks::load_protocol;
 use crate::course::parts::{button, card, save, typed};
 use crate::opening::local_files::file_name;
 use crate::state::drafts::DraftKind;

@@ -2,6 +2,7 @@
 
 use crate::base::lab::{RequestRow, RequestState, Session};
 use crate::base::words;
+use crate::browser::run_chunks::loaded_figures;
 use crate::state::lab_handle::{LabHandle, ViewVersion};
 use faultline_lab::picture::{CardPart, Mark, Point, Shape, Subject};
 use gloo::timers::callback::Timeout;
@@ -46,7 +47,7 @@ pub(super) fn PictureText(props: &Props) -> Html {
 }
 
 fn view(session: &Session) -> Html {
-    let picture = session.picture(SIZE);
+    let picture = session.picture_with(loaded_figures(), SIZE);
     let mut nodes = 0;
     // The other nodes have their buttons, which say enough.
     let is_listed = |mark: &&Mark| {
@@ -60,7 +61,7 @@ fn view(session: &Session) -> Html {
         <>
             { list("page-picture-words", lines) }
             { list("page-clients", requests.into_iter().map(request).collect()) }
-            { table(&session.figure_table()) }
+            { table(&session.figure_table(loaded_figures())) }
         </>
     }
 }

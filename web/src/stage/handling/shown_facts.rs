@@ -5,8 +5,9 @@
 use super::{Handling, Msg};
 use crate::actions::allowed::Inspection;
 use crate::actions::user_actions::{Selection, UserAction};
-use crate::base::lab::{Session, load_protocol};
+use crate::base::lab::Session;
 use crate::base::words;
+use crate::browser::run_chunks::load_protocol;
 use crate::stage::Props;
 use crate::stage::facts::card_facts;
 use crate::state::lab_handle::ViewVersion;

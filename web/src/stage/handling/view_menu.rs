@@ -5,9 +5,9 @@ use crate::actions::allowed::Inspection;
 use crate::actions::course_place::offers_solver;
 use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::{LowerView, Panel, UserAction};
-use crate::base::lab::{Session, load_protocol, protocol_title};
+use crate::base::lab::{Session, protocol_title};
 use crate::base::words;
-use crate::opening::sequence_view;
+use crate::browser::run_chunks::{figures, sequence_diagram};
 use crate::stage::Props;
 use crate::state::lab_handle::LabHandle;
 use crate::widgets::icons::{Icon, icon};
@@ -129,14 +129,17 @@ pub(super) fn close(event: &MouseEvent) {
     }
 }
 
-/// The first load can lay out only the usual view; the others come with the protocol.
+/// Shows a view, once the code of its figure is loaded.
 async fn show(lab: LabHandle, send: Callback<UserAction>, id: &'static str) {
     if let Some(writer) = VIEW_WRITER.with_borrow(Clone::clone) {
         return writer.emit(id);
     }
     let protocol = lab.read(Session::protocol);
-    let has_code = id != SEQUENCE_VIEW || sequence_view::load().await;
-    let is_ready = id.is_empty() || has_code && load_protocol(protocol).await;
+    let is_ready = match id {
+        "" => true,
+        SEQUENCE_VIEW => sequence_diagram::load().await,
+        _ => figures::load().await,
+    };
     if !is_ready {
         let text = words::say("page-not-loaded", &[("protocol", protocol_title(protocol).into())]);
         return send.emit(UserAction::Banner(Some(text)));

@@ -13,6 +13,7 @@ pub(super) mod swarm_picture;
 
 use crate::base::scene::{Moment, Scene};
 use crate::lower_views::{seconds_text, time_label};
+use crate::picture::Figures;
 use crate::picture::{self, Colour, Font, Picture, Rect, Shape, Subject};
 use crate::run::event_text::EventFormatter;
 use crate::run::scene_builder;
@@ -94,7 +95,7 @@ pub fn draw_explained(
 /// Draws the stage of a session at its moment, as [`draw_stage`] does.
 #[must_use]
 pub fn draw_session(session: &Session, size: picture::Point, theme: Theme) -> String {
-    Still::of_session(session, size).svg(theme.into())
+    Still::of_session(session, Figures::ALL, size).svg(theme.into())
 }
 
 /// The same, but of the stage only the part `in_sight`, which fills its place, and between it and
@@ -107,7 +108,7 @@ pub fn draw_session_as_shown(
     below: Option<(&str, picture::Point)>,
     theme: Theme,
 ) -> String {
-    Still::of_session(session, size).svg_of_part(in_sight, below, theme.into())
+    Still::of_session(session, Figures::ALL, size).svg_of_part(in_sight, below, theme.into())
 }
 
 /// A line of text by the middle of its left end.

@@ -6,7 +6,7 @@ use super::{heading, last_marked_event, play_to, space_time, swarm_picture};
 use crate::base::export_text::xml_text;
 use crate::catalogue::words::plain;
 use crate::lower_views::table_of_scene;
-use crate::picture::{self, Picture, Point, Rect};
+use crate::picture::{self, Figures, Picture, Point, Rect};
 use crate::playground::{self, NO_PLAYGROUND};
 use crate::run::node_table::NodeTable;
 use crate::swarm::SwarmSession;
@@ -77,7 +77,8 @@ impl Still {
         let heading = heading(&scenario.protocol, &scenario.title, at, recording.play.time_scale);
         let sentence = last_marked_event(&recording).unwrap_or_default();
         let direction = picture::Direction::of_story(scenario, Some(at));
-        let picture = picture::lay_out(&recording.play, &scene, &violations, size, direction);
+        let picture =
+            picture::lay_out(&recording.play, &scene, &violations, size, direction, Figures::ALL);
         Ok(Some(Self { sentence, ..Self::new(picture, heading) }))
     }
 
@@ -95,16 +96,17 @@ impl Still {
         let remark = narration.remark_with(&|_| true);
         let direction = picture::Direction::new(scenario);
         let direction = direction.with_reader(None, Some(&remark));
-        let picture = picture::lay_out(&recording.play, &scene, &violations, size, direction);
+        let picture =
+            picture::lay_out(&recording.play, &scene, &violations, size, direction, Figures::ALL);
         let sentence = narration.explanation.map(|it| it.text).unwrap_or_default();
         Ok(Some(Self { sentence, ..Self::new(picture, heading) }))
     }
 
     /// The stage of a session at its moment, with its latest event.
     #[must_use]
-    pub fn of_session(session: &Session, size: Point) -> Self {
+    pub fn of_session(session: &Session, figures: Figures, size: Point) -> Self {
         Self {
-            drawing: session.picture(size),
+            drawing: session.picture_with(figures, size),
             captioned: None,
             heading: heading(
                 session.protocol(),

@@ -1,7 +1,5 @@
 //! Reads the sequence diagram of a run, for the view and for files. *Why?* chooses its own events,
 //! and shares the searches, the texts and the faults.
-//!
-//! The page has none of this until it is needed.
 
 pub(crate) mod pseudocode;
 pub(crate) mod past;

@@ -22,7 +22,7 @@ pub use faultline_script::{Continuation, LineEdit, LineKind, OutlineLine, first_
 pub use faultline_script::{Substance, substance};
 pub use replay::replayed;
 pub use rewording::reworded;
-pub use stored::{enable_player, enable_player_without_advice, has_graded_task, has_player};
+pub use stored::{enable_player, has_graded_task, has_player};
 
 use crate::catalogue::protocol_names;
 use crate::sources::scenario_file::diagrams;
@@ -77,13 +77,10 @@ impl Played {
     }
 }
 
-/// Plays a script. In the page its [protocol](missing_protocol) has to be loaded first.
+/// Plays a script, and adds advice for its author to the remarks. In the page its
+/// [protocol](missing_protocol) has to be loaded first.
 #[must_use]
 pub fn play(text: &str) -> Played {
-    stored::adviser().map_or_else(|| play_plainly(text), |with_advice| with_advice(text))
-}
-
-fn play_with_advice(text: &str) -> Played {
     played(faultline_script::play(&TheLab, text))
 }
 

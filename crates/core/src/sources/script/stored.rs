@@ -5,7 +5,6 @@
 //! `script=raft+3;n1+times+out`, with `+` for a space and `;` between lines. The second
 //! form can also have the text of a diagram, because a fenced block becomes such a link.
 
-use super::Played;
 use super::feedback::{self, FailedAttempt, Feedback};
 use super::lab::TheLab;
 use crate::base::read_json::parse;
@@ -16,7 +15,6 @@ use crate::{Error, Scenario, Time};
 use faultline_script::{GESTURE, Plan, Verdict, Watch};
 use percent_encoding::percent_decode_str;
 use serde_json::{Map, Value};
-use std::hint::black_box;
 use std::sync::OnceLock;
 
 /// The keys that may stand beside the script. A later release checks with `version` and `check`
@@ -66,31 +64,15 @@ static PLAYER: Player = Player {
 };
 static LOADED: OnceLock<&Player> = OnceLock::new();
 
-/// Plays a script, and adds advice for its author to the remarks.
-type Adviser = fn(&str) -> Played;
-static ADVISER: OnceLock<Adviser> = OnceLock::new();
-
 /// In the page the player of scripts is a chunk, which calls this when it arrives.
 pub fn enable_player() {
-    enable_player_without_advice();
-    // Otherwise the compiler would call the only possible function directly, from every chunk.
-    ADVISER.get_or_init(|| black_box(super::play_with_advice as Adviser));
-}
-
-/// The same for a chunk whose scripts are known to be right, and which so is much smaller.
-pub fn enable_player_without_advice() {
     LOADED.get_or_init(|| &PLAYER);
 }
 
-/// Whether scripts can be played, with or without advice.
+/// Whether links and sessions can play scripts.
 #[must_use]
 pub fn has_player() -> bool {
     player().is_ok()
-}
-
-/// `None` until [`enable_player`] has been called in the page.
-pub(crate) fn adviser() -> Option<Adviser> {
-    if cfg!(feature = "chunks") { ADVISER.get().copied() } else { Some(super::play_with_advice) }
 }
 
 fn play(text: &str) -> Result<Scenario, Error> {

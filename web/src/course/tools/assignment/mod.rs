@@ -7,9 +7,9 @@ mod trial;
 
 use super::Given;
 use crate::actions::keyboard_shortcuts::focus;
-use crate::base::lab::load_protocol;
 use crate::base::words;
 use crate::browser::engine;
+use crate::browser::run_chunks::load_protocol;
 use crate::course::parts::{button, card};
 use faultline_lab::code::{self, Workload};
 use faultline_lab::course::{Assignment, AssignmentSpec};

@@ -59,10 +59,6 @@ pub(crate) fn illustrate(moment: &Moment<'_>) -> Illustration {
     }
 }
 
-pub(crate) fn illustrate_usual(moment: &Moment<'_>) -> Illustration {
-    graph::picture(moment)
-}
-
 fn has_details(moment: &Moment<'_>) -> bool {
     let count = moment.members.len();
     // With spares, a small cluster may have more members than servers that are shown.
