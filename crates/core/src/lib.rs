@@ -67,7 +67,6 @@ pub use base::scene::{
     Condition, Countdown, CutLink, LinkKind, MessageId, MessageState, Moment, Scene, SceneMessage,
     SceneNode,
 };
-pub use base::sort::sorted_by_key;
 pub use base::text_encoding::{decode_text, likely_encoding};
 pub use base::unknown_names::nearest_first;
 pub use catalogue::protocol_catalogue::load as load_protocol;

@@ -302,20 +302,12 @@ fn parse_speed(text: &str) -> Option<f64> {
     ((value - nearest).abs() <= nearest * 1e-6).then_some(nearest)
 }
 
-/// A decimal number. The browser reads it: Rust's parser brings a table of 10 kB that does not
-/// compress.
-pub fn parse_number(text: &str) -> Option<f64> {
-    // The browser would also take spaces, other bases, and nothing at all.
-    if text.is_empty()
-        || !text.bytes().all(|byte| byte.is_ascii_digit() || b".eE+-".contains(&byte))
-    {
+/// A decimal number, which words such as `inf` and `NaN` are not.
+fn parse_number(text: &str) -> Option<f64> {
+    if text.contains(|letter: char| letter.is_ascii_alphabetic() && !matches!(letter, 'e' | 'E')) {
         return None;
     }
-    #[cfg(target_arch = "wasm32")]
-    let number = Some(wasm_bindgen::JsValue::from_str(text).unchecked_into_f64());
-    #[cfg(not(target_arch = "wasm32"))]
-    let number = text.parse::<f64>().ok();
-    number.filter(|it| !it.is_nan())
+    text.parse().ok()
 }
 
 #[cfg(test)]

@@ -102,7 +102,6 @@ pub(crate) fn speed(ratio: f64) -> String {
         return String::new();
     }
     if ratio >= 0.95 {
-        // Formatting a float would add 5 kB to the first load.
         let tenths = (ratio * 10.0).round() as u64;
         return match tenths % 10 {
             0 => format!("{}×", tenths / 10),

@@ -22,9 +22,7 @@ fn opening_size() -> Option<[f32; 2]> {
     let opening =
         gloo::utils::document().query_selector(".prerendered .scene > .picture").ok()??;
     let view_box = opening.get_attribute("viewBox").filter(|_| opening.client_width() > 0)?;
-    // Whole pixels will do, and a parser of floats would add 13 kB to the first load.
-    let pixels = |number: &str| number.split('.').next()?.parse::<u16>().ok().map(f32::from);
-    let mut numbers = view_box.split(' ').skip(2).filter_map(pixels);
+    let mut numbers = view_box.split(' ').skip(2).filter_map(|number| number.parse().ok());
     Some([numbers.next()?, numbers.next()?])
 }
 

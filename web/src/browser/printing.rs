@@ -4,9 +4,8 @@ use super::mount_page::add_styles;
 use faultline_lab::handout;
 use gloo::events::EventListener;
 use gloo::utils::{document, document_element, window};
-use js_sys::{Array, Function, Reflect};
 use std::sync::Once;
-use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen::JsValue;
 
 /// While there is a handout beside the body, it is all that is printed, and it is never shown.
 const PRINT_STYLES: &str = "
@@ -35,9 +34,7 @@ pub(crate) fn print(body: &str) -> Result<(), JsValue> {
     printed.set_inner_html(body);
     document_element().append_child(&printed)?;
     EventListener::once(&window(), "afterprint", |_| remove_printed()).forget();
-    // A binding of `web_sys` would add to the script of the first load.
-    let print: Function = Reflect::get(&window(), &"print".into())?.unchecked_into();
-    Reflect::apply(&print, &window(), &Array::new()).map(|_| ())
+    window().print()
 }
 
 fn remove_printed() {

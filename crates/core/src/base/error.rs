@@ -144,7 +144,6 @@ pub(crate) fn describe(found: Unexpected<'_>) -> String {
         Unexpected::Unit | Unexpected::Option => "null".to_owned(),
         Unexpected::Seq => "a list".to_owned(),
         Unexpected::Map => "a table of keys and values".to_owned(),
-        // Their `Display` would bring the formatting of floats into the first load of the page.
         Unexpected::Char(letter) => describe(Unexpected::Str(letter.encode_utf8(&mut [0; 4]))),
         Unexpected::Other(text) => text.to_owned(),
         Unexpected::UnitVariant => "a name alone".to_owned(),

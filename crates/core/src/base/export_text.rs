@@ -59,7 +59,7 @@ pub fn csv_cell(text: &str) -> String {
 /// A name for a file: the words of a title in any script, joined by hyphens, and an ending.
 #[must_use]
 pub fn file_name(title: &str, ending: &str) -> String {
-    // The tables behind `char::is_alphanumeric` would be in the page's first load.
+    // `char::is_alphanumeric` would split a word at its combining marks.
     let is_letter = |letter: char| match letter {
         '×' | '÷' | '\u{61c}' | '\u{1680}' | '\u{180e}' | '\u{2000}'..='\u{2bff}' => false,
         '\u{3000}'..='\u{3003}' | '\u{e000}'..='\u{f8ff}' | '\u{fdd0}'..='\u{fdef}' => false,

@@ -10,7 +10,6 @@ pub(crate) mod metric_description;
 pub(crate) mod panels_and_rows;
 pub(crate) mod read_json;
 pub(crate) mod scene;
-pub(crate) mod sort;
 pub(crate) mod spread_metrics;
 pub(crate) mod text_encoding;
 pub(crate) mod truncate;

@@ -12,9 +12,7 @@ pub fn nearest_first<T: AsRef<str>>(wanted: &str, known: &[T]) -> String {
     // A long text is near to no name, and comparing it would take long.
     let wanted: String = wanted.chars().take(40).collect();
     let mut names: Vec<&str> = known.iter().map(AsRef::as_ref).collect();
-    super::sort::sort_by_rank(&mut names, |name| {
-        (u64::from(!name.starts_with(&wanted)) << 32) + osa_distance(&wanted, name) as u64
-    });
+    names.sort_by_cached_key(|name| (!name.starts_with(&wanted), osa_distance(&wanted, name)));
     let mut list = String::new();
     for (place, name) in names.iter().enumerate() {
         if list.len() + name.len() > LIST_CHARS_MAX {

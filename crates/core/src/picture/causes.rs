@@ -2,7 +2,6 @@
 //! step.
 
 use super::run_reader::RunReader;
-use crate::base::sort::sort_by_rank;
 use faultline_kernel::{ExchangeRole, Importance};
 use faultline_picture::internal::{Sending, Source};
 use faultline_sim::{EventKind, MarkLevel, Record};
@@ -50,7 +49,7 @@ pub(super) fn of_decisions(reader: &RunReader<'_>, first: u32) -> Vec<Sending> {
         has_change |= matches!(reason, Reason::Changed) && !sendings.is_empty();
         found.extend(sendings.into_iter().map(|sending| (reason, sending)));
     }
-    sort_by_rank(&mut found, |(reason, _)| *reason as u64);
+    found.sort_by_key(|(reason, _)| *reason as u64);
     found.into_iter().map(|(_, sending)| sending).collect()
 }
 

@@ -1,7 +1,6 @@
 //! What a scenario adds to the picture of its run: its view, the places of nodes, and what a step
 //! points at.
 
-use crate::base::sort::sort_by_rank;
 use crate::catalogue::words::translated;
 use crate::run::scenario_run::ScenarioRun;
 use crate::run::view_subject::SubjectHints;
@@ -369,7 +368,7 @@ fn by_frequency(mentions: impl Iterator<Item = NodeId>) -> Vec<NodeId> {
             None => counts.push((node, 1)),
         }
     }
-    sort_by_rank(&mut counts, |(_, count)| u64::MAX - count);
+    counts.sort_by_key(|(_, count)| std::cmp::Reverse(*count));
     counts.into_iter().map(|(node, _)| node).collect()
 }
 

@@ -6,7 +6,6 @@ use super::centre_actions;
 use super::circumstances::{INPUTS_READ_MAX, RunAt};
 use super::journal::{Journal, run_at_end};
 use super::wording::message;
-use crate::base::sort::sort_by_rank;
 use crate::forms::settings;
 use crate::scenario::planning::as_planned;
 use crate::session::network_gestures::kept_cuts;
@@ -75,7 +74,7 @@ pub fn with_dropped_actions(session: &Session) -> Result<Scenario, Error> {
         inputs.extend(dropped_actions(session).into_iter().map(plan));
         end = end.max(left.end().time).max(earliest);
     }
-    sort_by_rank(&mut inputs, |input| input.at.0);
+    inputs.sort_by_key(|input| input.at);
     replay(session, inputs, end)
 }
 

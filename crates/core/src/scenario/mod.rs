@@ -179,8 +179,8 @@ fn is_zero(number: &u32) -> bool {
 }
 
 /// Puts interventions in the order of their times; those of one time keep their order.
-fn sort_by_time(inputs: &mut Vec<ScheduledInput<Value>>) {
-    crate::base::sort::sort_by_rank(inputs, |input| input.at.0);
+fn sort_by_time(inputs: &mut [ScheduledInput<Value>]) {
+    inputs.sort_by_key(|input| input.at);
 }
 
 impl Default for Network {

@@ -1,6 +1,5 @@
 //! The data centres of a network: groups of nodes with a latency of their own between them.
 
-use crate::base::sort::sort_by_rank;
 use crate::catalogue::protocol_catalogue;
 use crate::scenario::scoped_network::ScopedNetwork;
 use crate::scenario::{Network, Scenario};
@@ -91,7 +90,7 @@ impl Distances {
             }
         }
         if self.is_changed {
-            sort_by_rank(&mut groups, |group| key(group[0])[0].unwrap_or(u64::MAX));
+            groups.sort_by_key(|group| key(group[0])[0].unwrap_or(u64::MAX));
         }
         let distance = |one: NodeId, other: NodeId| {
             let mut both = key(one).iter().zip(key(other));

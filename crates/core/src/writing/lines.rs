@@ -6,7 +6,6 @@ use super::openings::Opening;
 use super::short_times::ShortTimes;
 use super::source::Source;
 use super::story::story_lines;
-use crate::base::sort::sort_by_rank;
 use crate::sources::script;
 use crate::{Error, MessageId, Time};
 use faultline_script::{Speller, time_text};
@@ -40,7 +39,7 @@ pub(super) fn script_from(source: &Source, opening: Opening) -> Result<WrittenDo
         below[index].1.insert(0, "expect a violation".to_owned());
     }
     entries.extend(below.into_iter().map(|(at, lines)| (at, Entry::Below(lines))));
-    sort_by_rank(&mut entries, |(at, _)| at.0);
+    entries.sort_by_key(|(at, _)| *at);
     let mut now = None;
     for (at, entry) in entries {
         let is_later = now.replace(at) != Some(at);

@@ -90,9 +90,9 @@ pub(super) fn named(source: &Source) -> Vec<Opening> {
         return Vec::new();
     }
     let mut found = Vec::from_iter(STARTS.iter().rev().filter_map(|id| from_start(source, id)));
-    crate::base::sort::sort_by_rank(&mut found, |opening| {
+    found.sort_by_cached_key(|opening| {
         let actions = opening.acts.iter().filter(|act| !act.is_given);
-        (opening.text.lines().count() + actions.count()) as u64
+        opening.text.lines().count() + actions.count()
     });
     found
 }

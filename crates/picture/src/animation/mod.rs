@@ -17,7 +17,6 @@ pub use sprite::SPEED_MAX;
 
 use crate::base::geometry::Point;
 use crate::base::keys::Motion;
-use crate::base::order::sorted;
 use crate::base::shapes::{Colour, Paint, Picture, Role, Shape, Subject};
 use faultline_kernel::NodeId;
 use ghosts::Ghosts;
@@ -114,8 +113,9 @@ impl Animator {
             self.sprites.push(sprite);
         }
         // They fade in the order in which they were painted.
-        let gone = Vec::from_iter(gone.iter().filter(|sprite| !used.contains(&sprite.key)));
-        for sprite in sorted(&gone, |sprite| sprite.mark * SHAPES_MAX + sprite.piece.first) {
+        let mut gone = Vec::from_iter(gone.iter().filter(|sprite| !used.contains(&sprite.key)));
+        gone.sort_by_key(|sprite| sprite.mark * SHAPES_MAX + sprite.piece.first);
+        for sprite in gone {
             self.ghosts.add_gone(sprite, &self.sprites, self.only_fades);
         }
         let docking = self.sprites.iter().filter_map(Sprite::docking_at);

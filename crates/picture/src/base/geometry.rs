@@ -20,17 +20,7 @@ impl Point {
 
     /// The direction at a share of a full turn, clockwise from the top.
     pub(crate) fn at_turn(share: f32) -> Self {
-        use std::f64::consts::TAU;
-        let angle = f64::from(share * std::f32::consts::TAU);
-        let angle = angle - TAU * f64::from((angle / TAU) as i32);
-        // Taylor's series. A library's sine brings its way with huge angles into the first load.
-        let (mut sine, mut cosine, mut term) = (0.0, 0.0, 1.0);
-        for power in (0..48).step_by(2) {
-            cosine += term;
-            term *= angle / f64::from(power + 1);
-            sine += term;
-            term *= -angle / f64::from(power + 2);
-        }
+        let (sine, cosine) = f64::from(share * std::f32::consts::TAU).sin_cos();
         Self::new(sine as f32, -cosine as f32)
     }
 

@@ -9,7 +9,6 @@ pub(crate) mod keys;
 pub(crate) mod leader;
 pub(crate) mod magnify;
 pub(crate) mod numbers;
-pub(crate) mod order;
 pub(crate) mod polygon;
 pub(crate) mod recent;
 pub(crate) mod scripts;

@@ -5,7 +5,6 @@ use super::placement::MANY;
 use super::walls::{Member, Wall, Walls};
 use crate::base::floor_plan::Footprint;
 use crate::base::geometry::{Point, Rect, float};
-use crate::base::order::sorted;
 use crate::base::polygon;
 
 /// About so many squares cover the area, whatever the number of nodes.
@@ -46,7 +45,8 @@ struct Grid<'a> {
 /// Adds the walls and the areas of the sides that share a convex part of the stage.
 pub(super) fn add(walls: &mut Walls, members: &[Member], cell: &[Point]) {
     let size = |side: &usize| members.iter().filter(|it| it.1 == *side).count();
-    let sides = sorted(&Vec::from_iter(0..walls.areas.len()), size);
+    let mut sides = Vec::from_iter(0..walls.areas.len());
+    sides.sort_by_key(size);
     let (largest, is_few) = (sides[sides.len() - 1], members.len() < 2 * MANY);
     let mut members = members.to_vec();
     if is_few {

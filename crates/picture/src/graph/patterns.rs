@@ -6,7 +6,6 @@ use super::centres;
 use super::forms::Size;
 use super::placement::on_stage;
 use crate::base::geometry::{Point, Rect, float};
-use crate::base::order::sorted;
 use crate::input::declaration::Declaration;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::Structure;
@@ -128,7 +127,9 @@ pub(super) fn tiers(declared: &Declaration, nodes: &[NodeId]) -> Vec<Vec<NodeId>
         Structure::Tiers(tiers) => tiers.clone(),
         Structure::Groups if !declared.is_usual_view => {
             let group = |node: &NodeId| declared.members[node.index()].group;
-            sorted(nodes, |node| group(node) as usize)
+            let mut nodes = nodes.to_vec();
+            nodes.sort_by_key(group);
+            nodes
                 .chunk_by(|one, other| group(one) == group(other))
                 .map(<[NodeId]>::to_vec)
                 .collect()
@@ -167,8 +168,7 @@ fn wrapped(declared: &Declaration, nodes: &[NodeId]) -> Vec<Pattern> {
     let (tiers, mut all) = (tiers(declared, nodes), Vec::new());
     let (mut order, half) = (tiers.concat(), nodes.len().div_ceil(2).max(1));
     if let Structure::Places(places) = &declared.structure {
-        let in_rows = |[x, y]: &[u8; 2]| usize::from(u16::from_be_bytes([*y, *x])) + 1;
-        order = sorted(&order, |node| places.get(node.index()).map_or(0, in_rows));
+        order.sort_by_key(|node| places.get(node.index()).map(|&[x, y]| (y, x)));
     }
     for length in if declared.nodes.keeps_places { half..=half } else { 1..=WRAPPED_MAX } {
         if tiers.len() > 1 {

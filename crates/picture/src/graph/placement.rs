@@ -9,7 +9,6 @@ use super::walls::{self, Walls};
 use super::{centres, dots, patterns, seats};
 use crate::base::floor_plan::{FloorPlan, Footprint, Seat, Seating};
 use crate::base::geometry::{Point, Rect};
-use crate::base::order::sorted;
 use crate::input::declaration::Declaration;
 use crate::input::direction::PLACE_MAX;
 use crate::input::shown_run::ShownRun;
@@ -156,7 +155,6 @@ impl Placement {
                     outline.centre().y + distance * outwards,
                 );
                 let (step, count) = (DiscLines::pitch(font) * outwards, lines.into());
-                // `clamp` would bring the formatting of floats into the first load of the page.
                 let spare = self.free_width(node).max(0.0).min(3.0 * font);
                 let lines = DiscLines { first, step, count, width, spare, font, has_indexes };
                 Frame::Disc(outline, Some(lines))
@@ -243,7 +241,9 @@ impl Placement {
     fn exchange_seats(&mut self, declared: &Declaration) {
         let (blocks, outlines) = (self.blocks.clone(), self.nodes.outlines.clone());
         let (order, tiers) = if self.is_crowded {
-            (sorted(&self.present, |node| blocks[node.index()].left as usize), Vec::new())
+            let mut order = self.present.clone();
+            order.sort_by_key(|node| blocks[node.index()].left as usize);
+            (order, Vec::new())
         } else {
             (self.present.clone(), patterns::tiers(declared, &self.present))
         };

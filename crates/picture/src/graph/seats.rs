@@ -7,7 +7,6 @@
 use super::walls::index_of_sides;
 use crate::base::floor_plan::{Seat, Seating};
 use crate::base::geometry::{Point, crossing};
-use crate::base::order::sorted;
 use crate::base::polygon::spanning_tree;
 use crate::base::recent::Recent;
 use crate::input::declaration::Declaration;
@@ -59,10 +58,11 @@ fn untangle(before: &[(Seat, usize)]) -> Vec<[NodeId; 2]> {
     if !is_interleaved(before) {
         return Vec::new();
     }
-    let indexes = Vec::from_iter(0..before.len());
-    let by_class = |indexes: &[usize]| sorted(indexes, |index| before[*index].0.class);
-    let by_side = by_class(&sorted(&indexes, |index| before[*index].1));
-    let (in_order, mut after) = (by_class(&indexes), before.to_vec());
+    let mut in_order = Vec::from_iter(0..before.len());
+    in_order.sort_by_key(|index| before[*index].0.class);
+    let mut by_side = in_order.clone();
+    by_side.sort_by_key(|index| (before[*index].0.class, before[*index].1));
+    let mut after = before.to_vec();
     for (seat, node) in in_order.iter().zip(&by_side) {
         after[*seat].1 = before[*node].1;
     }

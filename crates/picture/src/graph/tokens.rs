@@ -13,10 +13,10 @@ use crate::base::canvas::{Align, Canvas};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect};
 use crate::base::keys::Key;
-use crate::base::order::sorted;
 use crate::base::shapes::{Colour, Paint, Role, Subject};
 use crate::cells::strike;
 use faultline_kernel::ExchangeRole;
+use std::cmp::Reverse;
 
 const FONT: Font = Font::HEADING;
 const HEIGHT: f32 = 21.0;
@@ -53,15 +53,14 @@ pub(super) fn length(flight: &Flight) -> f32 {
 /// Draws the tokens that are explained, or the others. The oldest have the first choice of places.
 pub(super) fn draw(drawing: &mut Drawing<'_>, flights: &[Flight], are_explained: bool) {
     let is_own = |it: &&Flight| it.is_arrow && !it.is_past() && it.is_explained == are_explained;
-    let own = Vec::from_iter(flights.iter().filter(is_own));
+    let mut own = Vec::from_iter(flights.iter().filter(is_own));
     // The slowest copy that gets through has the name, since it is there as long as the others.
-    let own = sorted(&own, |it| match it.fate {
-        _ if it.is_blocked || it.fate == Fate::Lost => usize::MAX,
-        _ => (it.progress * 1e6) as usize,
-    });
+    let progress = |flight: &Flight| {
+        let is_lost = flight.is_blocked || flight.fate == Fate::Lost;
+        if is_lost { usize::MAX } else { (flight.progress * 1e6) as usize }
+    };
     let now = drawing.run.scene.moment.time;
-    let own =
-        sorted(&own, |it| usize::MAX - now.since(sent_at(it)).0.min(u32::MAX.into()) as usize);
+    own.sort_by_key(|flight| (Reverse(now.since(sent_at(flight))), progress(flight)));
     if own.is_empty() {
         return;
     }

@@ -1,6 +1,5 @@
 //! Which rows of a grid are shown, and in which order.
 
-use crate::base::order::sorted;
 use crate::input::shown_run::ShownRun;
 use faultline_kernel::illustration::Grid;
 use std::borrow::Cow;
@@ -18,8 +17,9 @@ pub(super) fn side_of(run: &ShownRun<'_>, grid: &Grid, row: usize) -> Option<usi
 /// rows that belong to no node come last.
 pub(super) fn order(run: &ShownRun<'_>, grid: &Grid) -> Vec<usize> {
     let is_shown = |row: &usize| !grid.rows[*row].1.is_some_and(|node| run.is_absent(node));
-    let shown: Vec<usize> = (0..grid.rows.len()).filter(is_shown).collect();
-    sorted(&shown, |row| side_of(run, grid, *row).unwrap_or(usize::MAX))
+    let mut shown: Vec<usize> = (0..grid.rows.len()).filter(is_shown).collect();
+    shown.sort_by_key(|row| side_of(run, grid, *row).unwrap_or(usize::MAX));
+    shown
 }
 
 /// The grid with its rows in that order.

@@ -78,7 +78,6 @@ fn read_object<'t>(
     file: &mut HistoryFile,
 ) -> Result<&'t str, HistoryError> {
     let first_line = lines.line_of(rest);
-    // Not `RawValue`: its feature would put the printing of floats into the page's first load.
     let mut objects = Deserializer::from_str(rest).into_iter::<IgnoredAny>();
     let object = objects.next().ok_or_else(|| error(first_line, "an entry is missing"))?;
     object.map_err(|wrong| {

@@ -139,12 +139,12 @@ async fn pause_if_due(paused_at: &mut f64) {
     }
 }
 
-/// A property of an object. A binding of `web_sys` would add to the script of the first load.
+/// A property of an object.
 pub(super) fn get(object: &JsValue, name: &str) -> JsValue {
     Reflect::get(object, &name.into()).unwrap_or_default()
 }
 
-/// Calls a method of an object, for the same reason.
+/// Calls a method of an object.
 pub(super) fn call(
     object: &JsValue,
     name: &str,

@@ -4,7 +4,6 @@ use super::playing::Outcome;
 use super::texts::say;
 use super::{Comparison, SEEDS, Series};
 use crate::Span;
-use crate::base::sort::sort_by_rank;
 use crate::catalogue::words::{self, TextArgument, word};
 
 /// Positions within a row go from 0 to this, in both directions.
@@ -186,7 +185,7 @@ impl Comparison {
             say("compare-broken", &[("count", count.into()), properties(series, &broken)])
         });
         let mut dots: Vec<Dot> = series.outcomes.iter().filter_map(|it| axis.dot(it)).collect();
-        sort_by_rank(&mut dots, |dot| dot.number.map_or(u64::MAX, f64::to_bits));
+        dots.sort_by_key(|dot| dot.number.map_or(u64::MAX, f64::to_bits));
         ChartRow {
             value: series.value,
             label: series.label.clone(),

@@ -2,7 +2,6 @@
 
 use super::texts::{joined, list, say};
 use super::{Comparison, Series};
-use crate::base::sort::sort_by_rank;
 
 /// With fewer runs, the noise itself is unknown.
 const RUNS_MIN: f64 = 5.0;
@@ -119,7 +118,7 @@ impl Comparison {
         let (contenders, violators) = self.contenders_and_violators();
         // Metrics are not negative, so their bits have their order.
         let mut samples: Vec<_> = contenders.iter().filter_map(|it| self.ranked(it)).collect();
-        sort_by_rank(&mut samples, |sample| sample.mean.to_bits());
+        samples.sort_by_key(|sample| sample.mean.to_bits());
         let (Some(low), Some(high)) = (samples.first(), samples.last()) else {
             return say("compare-nothing", &[]);
         };

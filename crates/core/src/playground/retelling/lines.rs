@@ -3,7 +3,6 @@
 use super::captions::{self, Draft};
 use super::choice::{self, Candidate};
 use super::situations::{self, run_at};
-use crate::base::sort::sort_by_rank;
 use crate::playground::actions::Action;
 use crate::playground::circumstances::{INPUTS_READ_MAX, RunAt};
 use crate::playground::decisions::{Decision, Subject};
@@ -37,7 +36,7 @@ pub(super) fn steps(session: &Session, first: u32, count: usize) -> Vec<Step> {
     let entries = decisions.into_iter();
     let mut lines: Vec<Line> =
         entries.filter_map(|entry| Some((candidate(run, &entry, &actions)?, entry))).collect();
-    sort_by_rank(&mut lines, |(line, _)| line.time.0);
+    lines.sort_by_key(|(line, _)| line.time);
     let candidates: Vec<Candidate> = lines.iter().map(|(line, _)| *line).collect();
     // One step is kept for the ending.
     let times = choice::times(&candidates, count.saturating_sub(1));

@@ -66,8 +66,7 @@ fn entries_of(object: &str) -> BTreeMap<String, &str> {
 }
 
 /// The texts of the items of a list, or of the keys and values of an object in turn; none if the
-/// JSON begins with another bracket. The feature `raw_value` of `serde_json` would find them, but
-/// it puts a second parser and the formatting of floats into the first load of the page.
+/// JSON begins with another bracket.
 fn parts_after(bracket: char, json: &str) -> Vec<&str> {
     let mut parts = Vec::new();
     let mut rest = json.trim_start().strip_prefix(bracket);
