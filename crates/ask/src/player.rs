@@ -69,7 +69,7 @@ impl Player {
     }
 
     pub(crate) fn fire(&mut self, node: NodeId, timer: &str) -> Option<()> {
-        self.act(Input::Fire { node, timer: timer.to_owned(), about: None })
+        self.act(Input::Fire { node, timer: timer.to_owned(), about: None, skips_wait: false })
     }
 
     pub(crate) fn restart(&mut self, node: NodeId) -> Option<()> {
@@ -143,8 +143,7 @@ impl Player {
 
 /// A start at which messages and timers wait for the reader, with a text that says what to try.
 pub(crate) fn task(start: &Scenario, text: String) -> Option<Scenario> {
-    let mut inputs =
-        vec![ScheduledInput { at: Time::ZERO, after: None, input: Input::STEP_BY_STEP }];
+    let mut inputs = vec![ScheduledInput { at: Time::ZERO, after: None, input: Input::StepByStep }];
     inputs.extend(start.inputs.iter().cloned());
     Scenario { inputs, summary: text, ..start.clone() }.checked().ok()
 }

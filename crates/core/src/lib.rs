@@ -83,7 +83,7 @@ pub use faultline_kernel::{
 };
 pub use faultline_sim::swarm::TimeModel;
 pub use faultline_sim::{Bandwidth, LINK_KBPS_MAX, LINK_QUEUE_MAX};
-pub use faultline_sim::{ClientId, Counting, ExtraInput, Party, ScheduledInput};
+pub use faultline_sim::{ClientId, Counting, Party, ScheduledInput};
 pub use forms::damage_form::DamageForm;
 pub use forms::request_form::{RequestField, RequestForm};
 pub use forms::story::draft_steps::DraftStaging;

@@ -8,8 +8,7 @@ use crate::reading::cast::Cast;
 use crate::reading::patterns::{self, as_word};
 use crate::reading::{self, messages, values};
 use crate::spelling::disk_line;
-use faultline_kernel::NodeId;
-use faultline_sim::internal::{Intervention, MessageAction, Setting};
+use faultline_kernel::{NodeId, Span, SpanRange};
 use faultline_sim::{Input, Override, Party};
 use serde_json::Value;
 
@@ -80,45 +79,48 @@ pub fn line_for(lab: &dyn Lab, text: &str, input: &Input<Value>) -> Option<Strin
     let link = |verb: &str, from, to, both: bool| {
         Some(format!("{verb} {} {} {}", name(from)?, if both { "from" } else { "to" }, name(to)?))
     };
-    match input.decode() {
-        Intervention::Crash { node } => about("crash", node),
-        Intervention::Restart { node } => about("restart", node),
-        Intervention::Pause { node } => about("pause", node),
-        Intervention::Resume { node } => about("resume", node),
-        Intervention::LoseDisk { node } => Some(name(node)? + " loses its disk"),
-        Intervention::Fire { node, timer, .. } if cast.usual_timer() == Some(timer) => {
+    match *input {
+        Input::Crash { node } => about("crash", node),
+        Input::Restart { node } => about("restart", node),
+        Input::Pause { node } => about("pause", node),
+        Input::Resume { node } => about("resume", node),
+        Input::LoseDisk { node } => Some(name(node)? + " loses its disk"),
+        Input::Fire { node, ref timer, .. } if cast.usual_timer() == Some(timer.as_str()) => {
             Some(name(node)? + " times out")
         }
-        Intervention::Fire { node, timer, .. } => {
-            Some(format!("{} {timer} times out", name(node)?))
-        }
-        Intervention::Request { node, request: None, .. } => about("request at", node),
-        Intervention::Request { node, request: Some(request), .. } => {
+        Input::Fire { node, ref timer, .. } => Some(format!("{} {timer} times out", name(node)?)),
+        Input::Request { node, request: None, .. } => about("request at", node),
+        Input::Request { node, request: Some(ref request), .. } => {
             about(&(patterns::request_words(cast, request)? + " at"), node)
         }
-        Intervention::Cut { groups } => Some(partition_line(cast, groups)),
-        Intervention::Heal => Some("heal".to_owned()),
-        Intervention::CutLink { from, to, both } => link("cut", from, to, both),
-        Intervention::HealLink { from, to, both } => link("heal", from, to, both),
-        Intervention::Message(message, MessageAction::Deliver) => {
-            link("deliver from", message.from, message.to, false)
+        Input::Cut { ref groups } => Some(partition_line(cast, groups)),
+        Input::Heal => Some("heal".to_owned()),
+        Input::CutLink { from, to, both } => link("cut", from, to, both),
+        Input::HealLink { from, to, both } => link("heal", from, to, both),
+        Input::Deliver { message } => link("deliver from", message.from, message.to, false),
+        Input::Disk { min_us, max_us } => {
+            disk_line(None, Some(SpanRange { min: Span(min_us), max: Span(max_us) }))
         }
-        Intervention::Setting(Setting::Disk(time)) => disk_line(None, Some(time)),
-        Intervention::Setting(Setting::Override(Override::Disk(node, time))) => {
-            disk_line(Some(&name(*node)?), *time)
-        }
-        Intervention::CrashSome { .. }
-        | Intervention::Damage { .. }
-        | Intervention::Clock { .. }
-        | Intervention::Members { .. }
-        | Intervention::Setting(_)
-        | Intervention::Bandwidth { .. }
-        | Intervention::Message(..)
-        | Intervention::Hold { .. }
-        | Intervention::StepByStep
-        | Intervention::Timers { .. }
-        | Intervention::Yield { .. }
-        | Intervention::Choice { .. } => None,
+        Input::Override(Override::Disk(node, time)) => disk_line(Some(&name(node)?), time),
+        Input::CrashSome { .. }
+        | Input::Damage { .. }
+        | Input::Clock { .. }
+        | Input::Members { .. }
+        | Input::Loss { .. }
+        | Input::Duplication { .. }
+        | Input::Latency { .. }
+        | Input::Override(_)
+        | Input::Load { .. }
+        | Input::Bandwidth { .. }
+        | Input::Drop { .. }
+        | Input::Duplicate { .. }
+        | Input::Delay { .. }
+        | Input::Hold { .. }
+        | Input::StepByStep
+        | Input::Timers { .. }
+        | Input::Yield { .. }
+        | Input::Partner { .. }
+        | Input::Ballot { .. } => None,
     }
 }
 

@@ -9,7 +9,6 @@ use crate::reading::patterns::{self, as_word};
 use crate::reading::words::{self, Word, Words};
 use crate::reading::{self, direct, first_line};
 use faultline_kernel::{NodeId, Span, SpanRange, Time};
-use faultline_sim::internal::{Intervention, MessageAction, Setting};
 use faultline_sim::{FlightView, Input, MessageId, MessageScope, Override, Party, World};
 use serde_json::Value;
 
@@ -38,56 +37,66 @@ impl<'a> Speller<'a> {
             let way = if both { "from" } else { "to" };
             (from != to).then_some(format!("{verb} {} {way} {}", self.name(from)?, self.name(to)?))
         };
-        Some(match input.decode() {
-            Intervention::Crash { node } => about("crash", node)?,
-            Intervention::Restart { node } => about("restart", node)?,
-            Intervention::Pause { node } => about("pause", node)?,
-            Intervention::Resume { node } => about("resume", node)?,
-            Intervention::LoseDisk { node } => about("erase the disk of", node)?,
-            Intervention::Clock { node, rate_ppm } => {
+        Some(match *input {
+            Input::Crash { node } => about("crash", node)?,
+            Input::Restart { node } => about("restart", node)?,
+            Input::Pause { node } => about("pause", node)?,
+            Input::Resume { node } => about("resume", node)?,
+            Input::LoseDisk { node } => about("erase the disk of", node)?,
+            Input::Clock { node, rate_ppm } => {
                 format!("{} clock runs at {}", self.name(node)?, percent_text(rate_ppm))
             }
-            Intervention::Fire { node, timer, about, skips_wait } => {
+            Input::Fire { node, ref timer, about, skips_wait } => {
                 let is_usual = skips_wait || world.timeout_input(node, timer, about) == *input;
                 self.timeout(node, timer, about, is_usual)?
             }
-            Intervention::Request { node, request, client, timeout } => {
-                let what = request.map(|request| patterns::request_words(&self.cast, request));
+            Input::Request { node, ref request, client, timeout } => {
+                let what =
+                    request.as_ref().map(|request| patterns::request_words(&self.cast, request));
                 let what = what.unwrap_or_else(|| Some("request".to_owned()))?;
                 let mut line = about(&(what + " at"), node)?;
                 line.extend(client.map(|client| format!(" by {client}")));
                 line.extend(timeout.map(|span| format!(" with timeout {}", span_text(span))));
                 line
             }
-            Intervention::Members { last } => format!("resize to {} nodes", last.0 + 1),
-            Intervention::Cut { groups } => self.partition(groups)?,
-            Intervention::Heal => "heal".to_owned(),
-            Intervention::CutLink { from, to, both } => link("cut", from, to, both)?,
-            Intervention::HealLink { from, to, both } => link("heal", from, to, both)?,
-            Intervention::Setting(Setting::Override(Override::Disk(node, time))) => {
-                disk_line(Some(&self.name(*node)?), *time)?
+            Input::Members { last } => format!("resize to {} nodes", last.0 + 1),
+            Input::Cut { ref groups } => self.partition(groups)?,
+            Input::Heal => "heal".to_owned(),
+            Input::CutLink { from, to, both } => link("cut", from, to, both)?,
+            Input::HealLink { from, to, both } => link("heal", from, to, both)?,
+            Input::Loss { ppm } => format!("loss {}", percent_text(ppm)),
+            Input::Duplication { ppm } => format!("duplicates {}", percent_text(ppm)),
+            Input::Latency { min_us, max_us } => {
+                format!("latency {}", latency_text([min_us, max_us]))
             }
-            Intervention::Setting(Setting::Override(part)) => self.part_of_network(part)?,
-            Intervention::Setting(load @ Setting::Load { every: Some(_), node: Some(node) }) => {
-                about(&(setting_words(load)? + " at"), node)?
+            Input::Disk { min_us, max_us } => {
+                disk_line(None, Some(SpanRange { min: Span(min_us), max: Span(max_us) }))?
             }
-            Intervention::Setting(setting) => setting_words(setting)?,
-            Intervention::Bandwidth { scope: None, limit: None } => {
-                "bandwidth unlimited".to_owned()
+            Input::Override(Override::Disk(node, time)) => {
+                disk_line(Some(&self.name(node)?), time)?
             }
-            Intervention::Bandwidth { scope: None, limit: Some(limit) } => {
+            Input::Override(ref part) => self.part_of_network(part)?,
+            Input::Load { every, node } => self.load(every, node)?,
+            Input::Bandwidth { scope: None, limit: None } => "bandwidth unlimited".to_owned(),
+            Input::Bandwidth { scope: None, limit: Some(limit) } => {
                 format!("bandwidth {} kbit/s, queue {}", limit.kbps, limit.queue)
             }
-            Intervention::Message(id, action) => on_message(&self.message(world, id)?, action),
-            Intervention::Hold { on } => if on { direct::HOLD } else { direct::GO_ON }.to_owned(),
-            Intervention::StepByStep => direct::STEP_BY_STEP.to_owned(),
-            Intervention::Timers { on: true } => direct::RUN_TIMERS.to_owned(),
-            Intervention::CrashSome { .. }
-            | Intervention::Damage { .. }
-            | Intervention::Bandwidth { .. }
-            | Intervention::Timers { .. }
-            | Intervention::Yield { .. }
-            | Intervention::Choice { .. } => return None,
+            Input::Drop { message } => format!("drop {}", self.message(world, message)?),
+            Input::Duplicate { message } => format!("duplicate {}", self.message(world, message)?),
+            Input::Deliver { message } => format!("deliver {}", self.message(world, message)?),
+            Input::Delay { message, by_us } => {
+                format!("delay {} by {}", self.message(world, message)?, span_text(Span(by_us)))
+            }
+            Input::Hold { on } => if on { direct::HOLD } else { direct::GO_ON }.to_owned(),
+            Input::StepByStep => direct::STEP_BY_STEP.to_owned(),
+            Input::Timers { on: true } => direct::RUN_TIMERS.to_owned(),
+            Input::CrashSome { .. }
+            | Input::Damage { .. }
+            | Input::Bandwidth { .. }
+            | Input::Timers { .. }
+            | Input::Yield { .. }
+            | Input::Partner { .. }
+            | Input::Ballot { .. } => return None,
         })
     }
 
@@ -127,6 +136,16 @@ impl<'a> Speller<'a> {
         };
         let Some(peer) = about else { return Some(line) };
         Some(format!("{line} for {}", self.name(peer)?))
+    }
+
+    fn load(&self, every: Option<Span>, node: Option<NodeId>) -> Option<String> {
+        Some(match (every, node) {
+            (Some(every), Some(node)) => {
+                format!("load every {} at {}", span_text(every), self.name(node)?)
+            }
+            (Some(every), None) => format!("load every {}", span_text(every)),
+            (None, _) => "load off".to_owned(),
+        })
     }
 
     fn part_of_network(&self, setting: &Override) -> Option<String> {
@@ -210,27 +229,6 @@ impl<'a> Speller<'a> {
         let position = Position::Nth(alike.iter().filter(|it| it.sent_by < own.sent_by).count());
         Some(if alike.len() == 1 { text } else { format!("the {} {text}", position.word()) })
     }
-}
-
-fn on_message(message: &str, action: MessageAction) -> String {
-    match action {
-        MessageAction::Drop => format!("drop {message}"),
-        MessageAction::Duplicate => format!("duplicate {message}"),
-        MessageAction::Deliver => format!("deliver {message}"),
-        MessageAction::Delay(by) => format!("delay {message} by {}", span_text(by)),
-    }
-}
-
-fn setting_words(setting: Setting<'_>) -> Option<String> {
-    Some(match setting {
-        Setting::Loss { ppm } => format!("loss {}", percent_text(ppm)),
-        Setting::Duplication { ppm } => format!("duplicates {}", percent_text(ppm)),
-        Setting::Latency(range) => format!("latency {}", latency_text([range.min.0, range.max.0])),
-        Setting::Load { every: Some(every), .. } => format!("load every {}", span_text(every)),
-        Setting::Load { every: None, .. } => "load off".to_owned(),
-        Setting::Disk(time) => disk_line(None, Some(time))?,
-        Setting::Override(_) => return None,
-    })
 }
 
 /// The line for the speed of all disks, or of one; `None` if that is too slow for a script.

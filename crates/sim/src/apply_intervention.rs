@@ -3,9 +3,7 @@
 use crate::client_state::{Clients, node_groups};
 use crate::dyn_protocol::ErasedValue;
 use crate::erased_cx::Recorder;
-use crate::extra_input::ExtraInput;
 use crate::input::{Input, MessageId, is_in_crash_share};
-use crate::intervention::{Choice, Intervention, MessageAction, Setting};
 use crate::log::{EventKind, LossReason, MarkLevel, NO_EVENT, Record};
 use crate::messages_in_flight::{Flight, FlightStatus};
 use crate::network::Network;
@@ -15,25 +13,20 @@ use crate::world::World;
 use faultline_kernel::{KeyedRng, NodeId, RngPurpose, ShortText, Span, SpanRange};
 
 impl World {
-    /// The input with which a script or a user makes a node time out. It is a plain [`Input::Fire`]
-    /// wherever that has the same effect as [`ExtraInput::TimeOut`].
+    /// The input with which a script or a user makes a node time out. It skips the wait only
+    /// where that makes a difference.
     #[must_use]
     pub fn timeout_input<R>(&self, node: NodeId, timer: &str, about: Option<NodeId>) -> Input<R> {
         let key = self.timer_key(node, timer, about);
-        let timer = timer.to_owned();
-        if key.is_some_and(|key| self.protocol.depends_on_wait(key)) {
-            ExtraInput::TimeOut { node, timer, about }.into()
-        } else {
-            Input::Fire { node, timer, about }
-        }
+        let skips_wait = key.is_some_and(|key| self.protocol.depends_on_wait(key));
+        Input::Fire { node, timer: timer.to_owned(), about, skips_wait }
     }
 
     /// Carries out an intervention. It is a step whose first event names the intervention.
     pub(crate) fn intervene(&mut self, input: &Input<ErasedValue>, recorder: &mut Recorder<'_>) {
-        let input = &input.decode();
         self.state.touched = input.node();
-        if let Intervention::Request { node, request, client, timeout } = *input {
-            return self.request_by_hand(node, request, (client, timeout), recorder);
+        if let Input::Request { node, ref request, client, timeout } = *input {
+            return self.request_by_hand(node, request.as_ref(), (client, timeout), recorder);
         }
         let has_effect = self.has_effect(input);
         let kind = if has_effect { EventKind::Input } else { EventKind::NoEffect };
@@ -50,158 +43,153 @@ impl World {
     }
 
     /// Whether the intervention would change anything.
-    fn has_effect(&self, input: &Intervention<'_, ErasedValue>) -> bool {
+    fn has_effect(&self, input: &Input<ErasedValue>) -> bool {
         let condition = |node: NodeId| self.state.runtimes[node.index()].condition;
         let (network, flights) = (&self.state.network, &self.state.flights);
         match *input {
-            Intervention::Damage { node, ref damage } => self.check_damage(node, damage).is_ok(),
+            Input::Damage { node, ref damage } => self.check_damage(node, damage).is_ok(),
             _ if input.node().is_some_and(|node| network.is_bystander(node)) => false,
-            Intervention::CutLink { from, to, .. } if network.is_bystander(from.max(to)) => false,
-            Intervention::Crash { node } => condition(node) != Condition::Down,
-            Intervention::Restart { node } | Intervention::LoseDisk { node } => {
+            Input::CutLink { from, to, .. } if network.is_bystander(from.max(to)) => false,
+            Input::Crash { node } => condition(node) != Condition::Down,
+            Input::Restart { node } | Input::LoseDisk { node } => {
                 condition(node) == Condition::Down
             }
-            Intervention::Pause { node } => condition(node) == Condition::Up,
-            Intervention::Resume { node } => condition(node) == Condition::Paused,
-            Intervention::Fire { node, timer, about, .. } => {
+            Input::Pause { node } => condition(node) == Condition::Up,
+            Input::Resume { node } => condition(node) == Condition::Paused,
+            Input::Fire { node, ref timer, about, .. } => {
                 condition(node) == Condition::Up && self.timer_key(node, timer, about).is_some()
             }
-            Intervention::Members { .. } => self.can_change_members(),
-            Intervention::Cut { groups } => {
+            Input::Members { .. } => self.can_change_members(),
+            Input::Cut { ref groups } => {
                 let members = self.state.members.len();
                 network.clone().partition(&node_groups(groups), members)
                     || Clients::are_separated_by(groups, members)
             }
-            Intervention::Heal => {
+            Input::Heal => {
                 !network.cuts().is_empty()
                     || !network.sides().is_empty()
                     || self.state.clients.is_partitioned()
             }
-            Intervention::CutLink { from, to, both } => {
+            Input::CutLink { from, to, both } => {
                 let open = |from, to| network.cuts().binary_search(&(from, to)).is_err();
                 open(from, to) || (both && open(to, from))
             }
-            Intervention::HealLink { from, to, both } => {
+            Input::HealLink { from, to, both } => {
                 let cut = |from, to| network.cuts().binary_search(&(from, to)).is_ok();
                 cut(from, to) || (both && cut(to, from))
             }
-            Intervention::Setting(Setting::Override(part)) => network.accepts(part),
-            Intervention::Setting(Setting::Load { every: None, .. }) => self.state.has_load(),
-            Intervention::Bandwidth { ref scope, limit } => {
+            Input::Override(ref part) => network.accepts(part),
+            Input::Load { every: None, .. } => self.state.has_load(),
+            Input::Bandwidth { ref scope, limit } => {
                 self.accepts_bandwidth(scope.as_ref(), limit.is_some())
             }
-            Intervention::Message(message, MessageAction::Drop | MessageAction::Delay(_)) => {
+            Input::Drop { message } | Input::Delay { message, .. } => {
                 flights.find(message).is_some()
             }
-            Intervention::Message(message, MessageAction::Duplicate) => {
+            Input::Duplicate { message } => {
                 let copy = MessageId { copy: true, ..message };
                 flights.find(message).is_some() && flights.find(copy).is_none()
             }
-            Intervention::Message(message, MessageAction::Deliver) => {
+            Input::Deliver { message } => {
                 flights.find(message).and_then(|slot| flights.get(slot)).is_some()
                     && condition(message.to) == Condition::Up
                     && !network.is_cut(message.from, message.to)
             }
-            Intervention::Hold { on } => network.holding != on,
-            Intervention::StepByStep => !self.state.is_step_by_step,
-            Intervention::Timers { on } => self.state.has_stopped_timers == on,
-            Intervention::Yield { .. } => false,
-            Intervention::CrashSome { .. }
-            | Intervention::Choice { .. }
-            | Intervention::Clock { .. }
-            | Intervention::Request { .. }
-            | Intervention::Setting(_) => true,
+            Input::Hold { on } => network.holding != on,
+            Input::StepByStep => !self.state.is_step_by_step,
+            Input::Timers { on } => self.state.has_stopped_timers == on,
+            Input::Yield { .. } => false,
+            Input::CrashSome { .. }
+            | Input::Partner { .. }
+            | Input::Ballot { .. }
+            | Input::Clock { .. }
+            | Input::Request { .. }
+            | Input::Loss { .. }
+            | Input::Duplication { .. }
+            | Input::Latency { .. }
+            | Input::Disk { .. }
+            | Input::Load { .. }
+            | Input::Override(_) => true,
         }
     }
 
-    fn carry_out(
-        &mut self,
-        input: &Intervention<'_, ErasedValue>,
-        event: u32,
-        recorder: &mut Recorder<'_>,
-    ) {
+    fn carry_out(&mut self, input: &Input<ErasedValue>, event: u32, recorder: &mut Recorder<'_>) {
         let members = self.state.members.len();
         let network = &mut self.state.network;
         match *input {
-            Intervention::Crash { node } => self.crash(node, event, recorder),
-            Intervention::CrashSome { ppm } => self.crash_some(ppm, event, recorder),
-            Intervention::Restart { node } => self.boot(node, event, recorder),
-            Intervention::Pause { node } => {
+            Input::Crash { node } => self.crash(node, event, recorder),
+            Input::CrashSome { ppm } => self.crash_some(ppm, event, recorder),
+            Input::Restart { node } => self.boot(node, event, recorder),
+            Input::Pause { node } => {
                 self.state.runtimes[node.index()].condition = Condition::Paused;
             }
-            Intervention::Resume { node } => self.resume(node),
-            Intervention::LoseDisk { node } => {
+            Input::Resume { node } => self.resume(node),
+            Input::LoseDisk { node } => {
                 self.protocol.lose_disk(node);
                 self.check_properties(node, event, recorder);
             }
-            Intervention::Damage { node, ref damage } => self.damage(node, damage, event, recorder),
-            Intervention::Clock { node, rate_ppm } => {
+            Input::Damage { node, ref damage } => self.damage(node, damage, event, recorder),
+            Input::Clock { node, rate_ppm } => {
                 let runtime = &mut self.state.runtimes[node.index()];
                 runtime.set_rate(&mut self.state.queue, node, self.state.now, rate_ppm);
             }
-            Intervention::Fire { node, timer, about, skips_wait } => {
+            Input::Fire { node, ref timer, about, skips_wait } => {
                 self.fire(node, self.timer_key(node, timer, about), skips_wait, event, recorder);
             }
-            Intervention::Request { .. } | Intervention::Yield { .. } => {}
-            Intervention::Setting(Setting::Load { every, node }) => self.change_load(every, node),
-            Intervention::Members { last } => self.change_members(last.0 + 1, event, recorder),
-            Intervention::Cut { groups } => {
+            Input::Request { .. } | Input::Yield { .. } => {}
+            Input::Load { every, node } => self.change_load(every, node),
+            Input::Members { last } => self.change_members(last.0 + 1, event, recorder),
+            Input::Cut { ref groups } => {
                 network.apply_input(input, members);
                 self.state.clients.partition(groups, members);
             }
-            Intervention::Heal => {
+            Input::Heal => {
                 network.apply_input(input, members);
                 self.state.clients.heal();
             }
-            Intervention::CutLink { .. }
-            | Intervention::HealLink { .. }
-            | Intervention::Setting(_) => network.apply_input(input, members),
-            Intervention::Bandwidth { ref scope, limit } => {
+            Input::CutLink { .. }
+            | Input::HealLink { .. }
+            | Input::Loss { .. }
+            | Input::Duplication { .. }
+            | Input::Latency { .. }
+            | Input::Disk { .. }
+            | Input::Override(_) => network.apply_input(input, members),
+            Input::Bandwidth { ref scope, limit } => {
                 self.state.set_bandwidth(scope.as_ref(), limit)
             }
-            Intervention::Message(message, action) => {
-                self.act_on_message(message, action, event, recorder)
-            }
-            Intervention::Hold { on } => {
+            Input::Drop { message } => self.drop_in_flight(message, recorder),
+            Input::Duplicate { message } => self.duplicate_message(message, event, recorder),
+            Input::Deliver { message } => self.deliver_now(message, recorder),
+            Input::Delay { message, by_us } => self.delay(message, Span(by_us)),
+            Input::Hold { on } => {
                 network.holding = on;
                 if !on {
                     self.state.end_step_by_step();
                     self.release_held();
                 }
             }
-            Intervention::StepByStep => self.state.begin_step_by_step(),
-            Intervention::Timers { on: true } => self.state.run_timers(),
-            Intervention::Timers { on: false } => self.state.stop_timers(),
-            Intervention::Choice { node, choice: Choice::Partner(partner) } => {
+            Input::StepByStep => self.state.begin_step_by_step(),
+            Input::Timers { on: true } => self.state.run_timers(),
+            Input::Timers { on: false } => self.state.stop_timers(),
+            Input::Partner { node, partner } => {
                 self.state.given.partners.push((node, partner));
             }
-            Intervention::Choice { node, choice: Choice::Ballot(ref number) } => {
+            Input::Ballot { node, ref number } => {
                 self.state.given.ballots.push((node, ShortText::new(number)));
             }
         }
     }
 
-    fn act_on_message(
-        &mut self,
-        message: MessageId,
-        action: MessageAction,
-        event: u32,
-        recorder: &mut Recorder<'_>,
-    ) {
-        match action {
-            MessageAction::Drop => {
-                if let Some(slot) = self.take_in_flight(message) {
-                    self.drop_message(slot, LossReason::DroppedByInput, false, recorder);
-                }
-            }
-            MessageAction::Duplicate => self.duplicate_message(message, event, recorder),
-            MessageAction::Deliver => {
-                if let Some(slot) = self.take_in_flight(message) {
-                    self.state.leave_link(slot);
-                    self.deliver(slot, false, recorder);
-                }
-            }
-            MessageAction::Delay(by) => self.delay(message, by),
+    fn drop_in_flight(&mut self, message: MessageId, recorder: &mut Recorder<'_>) {
+        if let Some(slot) = self.take_in_flight(message) {
+            self.drop_message(slot, LossReason::DroppedByInput, false, recorder);
+        }
+    }
+
+    fn deliver_now(&mut self, message: MessageId, recorder: &mut Recorder<'_>) {
+        if let Some(slot) = self.take_in_flight(message) {
+            self.state.leave_link(slot);
+            self.deliver(slot, false, recorder);
         }
     }
 
@@ -338,56 +326,58 @@ impl World {
 impl Network {
     /// Applies an input to the network of so many members. Inputs about other things change
     /// nothing.
-    pub(crate) fn apply_input(&mut self, input: &Intervention<'_, ErasedValue>, members: usize) {
+    pub(crate) fn apply_input(&mut self, input: &Input<ErasedValue>, members: usize) {
         match *input {
-            Intervention::Cut { groups } => {
+            Input::Cut { ref groups } => {
                 self.partition(&node_groups(groups), members);
             }
-            Intervention::Heal => {
+            Input::Heal => {
                 self.heal();
             }
-            Intervention::CutLink { from, to, both } => {
+            Input::CutLink { from, to, both } => {
                 self.cut_link(from, to);
                 if both {
                     self.cut_link(to, from);
                 }
             }
-            Intervention::HealLink { from, to, both } => {
+            Input::HealLink { from, to, both } => {
                 self.heal_link(from, to);
                 if both {
                     self.heal_link(to, from);
                 }
             }
-            Intervention::Setting(setting) => self.apply_setting(setting),
-            Intervention::Crash { .. }
-            | Intervention::CrashSome { .. }
-            | Intervention::Restart { .. }
-            | Intervention::Pause { .. }
-            | Intervention::Resume { .. }
-            | Intervention::LoseDisk { .. }
-            | Intervention::Damage { .. }
-            | Intervention::Clock { .. }
-            | Intervention::Fire { .. }
-            | Intervention::Request { .. }
-            | Intervention::Members { .. }
-            | Intervention::Bandwidth { .. }
-            | Intervention::Message(..)
-            | Intervention::Hold { .. }
-            | Intervention::Timers { .. }
-            | Intervention::Yield { .. }
-            | Intervention::Choice { .. }
-            | Intervention::StepByStep => {}
-        }
-    }
-
-    fn apply_setting(&mut self, setting: Setting<'_>) {
-        match setting {
-            Setting::Loss { ppm } => self.config.loss_ppm = ppm,
-            Setting::Duplication { ppm } => self.config.duplicate_ppm = ppm,
-            Setting::Latency(range) => self.config.latency = SpanRange::new(range.min, range.max),
-            Setting::Disk(range) => self.config.disk = SpanRange::new(range.min, range.max),
-            Setting::Override(part) => self.apply_override(part),
-            Setting::Load { .. } => {}
+            Input::Loss { ppm } => self.config.loss_ppm = ppm,
+            Input::Duplication { ppm } => self.config.duplicate_ppm = ppm,
+            Input::Latency { min_us, max_us } => {
+                self.config.latency = SpanRange::new(Span(min_us), Span(max_us))
+            }
+            Input::Disk { min_us, max_us } => {
+                self.config.disk = SpanRange::new(Span(min_us), Span(max_us))
+            }
+            Input::Override(ref part) => self.apply_override(part),
+            Input::Crash { .. }
+            | Input::CrashSome { .. }
+            | Input::Restart { .. }
+            | Input::Pause { .. }
+            | Input::Resume { .. }
+            | Input::LoseDisk { .. }
+            | Input::Damage { .. }
+            | Input::Clock { .. }
+            | Input::Fire { .. }
+            | Input::Request { .. }
+            | Input::Members { .. }
+            | Input::Bandwidth { .. }
+            | Input::Drop { .. }
+            | Input::Duplicate { .. }
+            | Input::Deliver { .. }
+            | Input::Delay { .. }
+            | Input::Hold { .. }
+            | Input::Timers { .. }
+            | Input::Yield { .. }
+            | Input::Partner { .. }
+            | Input::Ballot { .. }
+            | Input::Load { .. }
+            | Input::StepByStep => {}
         }
     }
 }

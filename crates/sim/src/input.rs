@@ -1,9 +1,12 @@
 //! Interventions, and their positions in a run.
 
+mod queries;
+
+use crate::bandwidth::Bandwidth;
 use crate::client_state::{ClientId, Party, party_groups};
 use crate::input_format::Flat;
-use crate::network_overrides::Override;
-use faultline_kernel::{KeyedRng, NodeId, RngPurpose, Span, Time};
+use crate::network_overrides::{MessageScope, Override};
+use faultline_kernel::{Damage, KeyedRng, NodeId, RngPurpose, Span, Time};
 use serde::{Deserialize, Serialize};
 
 /// An intervention in a running cluster. `R` is the type of requests.
@@ -46,7 +49,7 @@ pub enum Input<R> {
         /// The rate in millionths; 1 000 000 is true.
         rate_ppm: u32,
     },
-    /// A timer that is set runs out now. This variant also carries every [`crate::ExtraInput`].
+    /// A timer that is set runs out now.
     Fire {
         /// The node.
         node: NodeId,
@@ -54,6 +57,9 @@ pub enum Input<R> {
         timer: String,
         /// The other node, for timers of which there is one for each peer.
         about: Option<NodeId>,
+        /// Whether the node acts as if it had [waited](faultline_kernel::Protocol::skipped_wait)
+        /// for the timer. Files call this `time-out`.
+        skips_wait: bool,
     },
     /// A client makes a request to a node.
     Request {
@@ -146,6 +152,64 @@ pub enum Input<R> {
         /// Whether they are held.
         on: bool,
     },
+    /// From now on every message waits for [`Input::Deliver`] or [`Input::Drop`], and every timer
+    /// for [`Input::Fire`]. Writes to disk finish at once. `Hold { on: false }` ends this.
+    StepByStep,
+    /// The [membership service](faultline_kernel::Cx::listed_members) changes its list.
+    Members {
+        /// It lists the nodes up to this one.
+        last: NodeId,
+    },
+    /// A part of a node's state gets another value. If that is on disk, the node restarts with it,
+    /// unless it is down.
+    Damage {
+        /// The node.
+        node: NodeId,
+        /// What changes.
+        damage: Damage,
+    },
+    /// Links get a capacity and a bounded queue from now on.
+    Bandwidth {
+        /// The links; `None` for all that have no limits of their own.
+        scope: Option<MessageScope>,
+        /// The limits of each of them; `None` removes the setting.
+        limit: Option<Bandwidth>,
+    },
+    /// The timers of all nodes stop, or run on with the time that they had left. While they are
+    /// stopped, only [`Input::Fire`] makes one run out. They also run on as soon as the user
+    /// intervenes, that is, at the next input with [`crate::ScheduledInput::after`].
+    Timers {
+        /// Whether they run.
+        on: bool,
+    },
+    /// The next time that a node [picks a random partner](faultline_kernel::Cx::choose_partner), it
+    /// picks this one. Several such inputs take effect in their order.
+    Partner {
+        /// The node that picks.
+        node: NodeId,
+        /// Another node.
+        partner: NodeId,
+    },
+    /// A node gets a [number for its next ballot](faultline_kernel::Cx::given_ballots).
+    Ballot {
+        /// The node.
+        node: NodeId,
+        /// The number as it is written, such as `5` or `3.1`.
+        number: String,
+    },
+    /// The inputs after it wait until so many steps have happened at its time, or until nothing
+    /// else is due then. It is no step itself. This places a planned input within an instant.
+    Yield {
+        /// The number of steps, among which earlier inputs count.
+        steps: u32,
+    },
+    /// The [load](crate::Workload) changes its pace, starts or stops.
+    Load {
+        /// The time until its next request, and between the later ones; `None` stops it.
+        every: Option<Span>,
+        /// The node that its clients turn to; `None` leaves that as it is.
+        node: Option<NodeId>,
+    },
 }
 
 /// The identity of a message. It does not depend on other messages, so it stays the same when an
@@ -213,7 +277,9 @@ impl<R> Input<R> {
             Self::Resume { node } => Input::Resume { node },
             Self::LoseDisk { node } => Input::LoseDisk { node },
             Self::Clock { node, rate_ppm } => Input::Clock { node, rate_ppm },
-            Self::Fire { node, timer, about } => Input::Fire { node, timer, about },
+            Self::Fire { node, timer, about, skips_wait } => {
+                Input::Fire { node, timer, about, skips_wait }
+            }
             Self::Request { node, request, client, timeout } => {
                 let request = request.as_ref().map(convert).transpose()?;
                 Input::Request { node, request, client, timeout }
@@ -232,19 +298,16 @@ impl<R> Input<R> {
             Self::Deliver { message } => Input::Deliver { message },
             Self::Delay { message, by_us } => Input::Delay { message, by_us },
             Self::Hold { on } => Input::Hold { on },
+            Self::StepByStep => Input::StepByStep,
+            Self::Members { last } => Input::Members { last },
+            Self::Damage { node, damage } => Input::Damage { node, damage },
+            Self::Bandwidth { scope, limit } => Input::Bandwidth { scope, limit },
+            Self::Timers { on } => Input::Timers { on },
+            Self::Partner { node, partner } => Input::Partner { node, partner },
+            Self::Ballot { node, number } => Input::Ballot { node, number },
+            Self::Yield { steps } => Input::Yield { steps },
+            Self::Load { every, node } => Input::Load { every, node },
         })
-    }
-
-    /// The node that it is about, if it is about a single one.
-    #[must_use]
-    pub fn node(&self) -> Option<NodeId> {
-        self.decode().node()
-    }
-
-    /// Every node it names.
-    #[must_use]
-    pub fn nodes(&self) -> Vec<NodeId> {
-        self.decode().nodes()
     }
 }
 
@@ -252,7 +315,7 @@ impl<R> ScheduledInput<R> {
     /// Whether it waits until every node has started. At time 0, settings of the network, disks and
     /// clocks come before the nodes start, and interventions at a node come after.
     pub(crate) fn waits_for_boot(&self) -> bool {
-        self.at == Time::ZERO && self.after.is_none() && self.input.decode().needs_started_nodes()
+        self.at == Time::ZERO && self.after.is_none() && self.input.needs_started_nodes()
     }
 }
 

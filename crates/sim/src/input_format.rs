@@ -7,7 +7,6 @@ mod writing;
 
 use crate::bandwidth::Bandwidth;
 use crate::client_state::{ClientId, Party, names_clients, node_groups};
-use crate::extra_input::ExtraInput;
 use crate::input::{Input, MessageId, ScheduledInput};
 use crate::network_overrides::{MessageScope, Override};
 use faultline_kernel::{Damage, NodeId, Span, SpanRange, Time};
@@ -175,13 +174,13 @@ impl<R> Flat<R> {
             InputKind::Delay => {
                 Input::Delay { message: message()?, by_us: self.by_us.ok_or("it needs by_us")? }
             }
-            InputKind::StepByStep => Input::STEP_BY_STEP,
-            InputKind::Members => Input::members(node()?),
+            InputKind::StepByStep => Input::StepByStep,
+            InputKind::Members => Input::Members { last: node()? },
             InputKind::Damage => self.damage(node()?).ok_or("it needs field and value")?,
             InputKind::Bandwidth => self.bandwidth(is_set)?,
             InputKind::Load => self.load(is_set)?,
             InputKind::Hold => Input::Hold { on: on()? },
-            InputKind::Timers => ExtraInput::Timers { on: on()? }.into(),
+            InputKind::Timers => Input::Timers { on: on()? },
             InputKind::Yield => self.yielding().ok_or("it needs steps")?,
             InputKind::Partner => self.partner(node()?).ok_or("it needs about")?,
             InputKind::Ballot => self.ballot(node()?).ok_or("it needs value")?,
@@ -190,40 +189,40 @@ impl<R> Flat<R> {
 
     fn fire(&self, node: NodeId) -> Option<Input<R>> {
         let (timer, about) = (self.timer.clone()?, self.about);
-        if self.act == InputKind::TimeOut {
-            return Some(ExtraInput::TimeOut { node, timer, about }.into());
+        let skips_wait = self.act == InputKind::TimeOut;
+        if timer.is_empty() && !skips_wait {
+            return None;
         }
-        let input = Input::Fire { node, timer, about };
-        input.extra().is_none().then_some(input)
+        Some(Input::Fire { node, timer, about, skips_wait })
     }
 
     fn damage(&self, node: NodeId) -> Option<Input<R>> {
         let damage = Damage::new(self.field.as_ref()?, self.about, self.value.as_ref()?);
-        Some(ExtraInput::Damage { node, damage }.into())
+        Some(Input::Damage { node, damage })
     }
 
     fn yielding(&self) -> Option<Input<R>> {
-        Some(ExtraInput::Yield { steps: self.steps? }.into())
+        Some(Input::Yield { steps: self.steps? })
     }
 
     fn partner(&self, node: NodeId) -> Option<Input<R>> {
-        Some(ExtraInput::Partner { node, partner: self.about? }.into())
+        Some(Input::Partner { node, partner: self.about? })
     }
 
     fn ballot(&self, node: NodeId) -> Option<Input<R>> {
-        Some(ExtraInput::Ballot { node, number: self.value.clone()? }.into())
+        Some(Input::Ballot { node, number: self.value.clone()? })
     }
 
     fn load(&self, is_set: bool) -> Result<Input<R>, &'static str> {
         let every = is_set.then_some(self.every_us.ok_or("it needs every_us")).transpose()?;
-        Ok(ExtraInput::Load { every, node: self.node.filter(|_| is_set) }.into())
+        Ok(Input::Load { every, node: self.node.filter(|_| is_set) })
     }
 
     fn bandwidth(&self, is_set: bool) -> Result<Input<R>, &'static str> {
         let kbps = is_set.then_some(self.kbps.ok_or("it needs kbps")).transpose()?;
         let queue = self.queue.unwrap_or(Bandwidth::DEFAULT_QUEUE);
         let limit = kbps.map(|kbps| Bandwidth::new(kbps, queue));
-        Ok(ExtraInput::Bandwidth { scope: self.scope()?, limit }.into())
+        Ok(Input::Bandwidth { scope: self.scope()?, limit })
     }
 
     /// The part of the network that it is about; `None` for all of it.

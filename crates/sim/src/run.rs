@@ -4,7 +4,6 @@ use crate::clock::Clock;
 use crate::dyn_protocol::ErasedValue;
 use crate::erased_cx::Recorder;
 use crate::input::{Input, ScheduledInput};
-use crate::intervention::Intervention;
 use crate::log::Log;
 use crate::snapshots::Snapshots;
 use crate::world::World;
@@ -89,7 +88,7 @@ impl Run {
             clock.set_rate(Time::ZERO, *rate_ppm);
         }
         for earlier in self.inputs.iter().take(index) {
-            if let Intervention::Clock { node: changed, rate_ppm } = earlier.input.decode()
+            if let Input::Clock { node: changed, rate_ppm } = earlier.input
                 && changed == node
             {
                 clock.set_rate(earlier.at, rate_ppm);

@@ -3,7 +3,7 @@
 
 use crate::clock::TRUE_RATE;
 use crate::dyn_protocol::ErasedValue;
-use crate::intervention::{Intervention, MessageAction};
+use crate::input::Input;
 use crate::node_hardware::{Condition, NodeHardware};
 use crate::world::Environment;
 use faultline_kernel::{NodeId, Span, StablePeriod};
@@ -20,9 +20,9 @@ pub(crate) struct StablePeriods {
 impl Environment {
     /// An intervention changes the faults. Messages that are on their way now still arrive by the
     /// old rules, so the next period begins only after the last of them.
-    pub(crate) fn end_stable_periods(&mut self, input: &Intervention<'_, ErasedValue>) {
+    pub(crate) fn end_stable_periods(&mut self, input: &Input<ErasedValue>) {
         let by = match input {
-            Intervention::Message(_, MessageAction::Delay(by)) => *by,
+            Input::Delay { by_us, .. } => Span(*by_us),
             _ => Span::ZERO,
         };
         self.stable_periods = StablePeriods::default();

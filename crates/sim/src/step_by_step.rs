@@ -9,7 +9,7 @@ use crate::world::{Environment, World};
 use faultline_kernel::{NodeId, Span};
 
 impl World {
-    /// Whether messages and timers wait for interventions: see [`crate::Input::STEP_BY_STEP`].
+    /// Whether messages and timers wait for interventions: see [`crate::Input::StepByStep`].
     #[must_use]
     pub fn is_step_by_step(&self) -> bool {
         self.state.is_step_by_step

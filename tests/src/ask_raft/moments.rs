@@ -91,7 +91,12 @@ impl Moment {
     /// The first attempt may only tell the server of the latest term.
     fn campaign(&mut self, node: NodeId) {
         for _ in 0..2 {
-            self.act(&Input::Fire { node, timer: "election".into(), about: None });
+            self.act(&Input::Fire {
+                node,
+                timer: "election".into(),
+                about: None,
+                skips_wait: false,
+            });
             self.wait(SETTLE);
         }
     }

@@ -82,7 +82,12 @@ impl RandomRun {
     fn intervene(&mut self) {
         let node = self.any_node();
         match self.rng.below(10) {
-            0..3 => self.act(&Input::Fire { node, timer: "election".into(), about: None }),
+            0..3 => self.act(&Input::Fire {
+                node,
+                timer: "election".into(),
+                about: None,
+                skips_wait: false,
+            }),
             3 => self.act(&Input::Heal),
             4 => self.act(&Input::cut(&[vec![node]])),
             5 => self.restart(&[node], Span::ZERO),

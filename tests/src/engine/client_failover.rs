@@ -89,7 +89,8 @@ fn partly_connected(pre_vote: u64) -> Scenario {
     scenario.config.insert("pre_vote".into(), pre_vote);
     let [first, .., last] = [0, 1, 2, 3, 4].map(NodeId);
     let connected = (0..4).map(NodeId).collect();
-    let election = Input::Fire { node: first, timer: "election".into(), about: None };
+    let election =
+        Input::Fire { node: first, timer: "election".into(), about: None, skips_wait: false };
     scenario.inputs = vec![
         at(Time(20_000), election),
         at(FAULT, Input::cut(&[vec![last], connected])),

@@ -255,8 +255,8 @@ fn the_list_of_members_names_a_node_and_leaves_the_requests_as_they_were_release
     assert_eq!(serde_json::json!(Request {}).to_string(), "{}");
     assert_eq!(<ClientAnswer as ProtocolAnswer>::KINDS.len(), 2);
     let mut session = started("rumour");
-    assert!(session.apply(Command::Intervene(Input::members(NodeId(40)))).is_err());
-    act(&mut session, Input::members(NodeId(39)));
+    assert!(session.apply(Command::Intervene(Input::Members { last: NodeId(40) })).is_err());
+    act(&mut session, Input::Members { last: NodeId(39) });
     assert!(session.scenario().to_json().contains(r#""do":"members","node":"n40""#));
     assert_eq!(present(&session), 40);
 }

@@ -9,12 +9,11 @@ use crate::support::random_commands::open;
 use faultline_kernel::{DamageKind, KeyedRng, NodeId, Protocol, RngPurpose, Time};
 use faultline_lab::picture::Point;
 use faultline_lab::{
-    Command, Damage, DamageValue, ExtraInput, HeadlessRun, Input, Scenario, ScheduledInput,
-    Session, TaskState, damage_form, library_scenario, log_export, playground,
+    Command, Damage, DamageValue, HeadlessRun, Input, Scenario, ScheduledInput, Session, TaskState,
+    damage_form, library_scenario, log_export, playground,
 };
 use faultline_protocols::{paxos::Paxos, raft::Raft};
 use faultline_sim::EventKind;
-use faultline_sim::internal::Intervention;
 use serde_json::json;
 use std::collections::BTreeSet;
 
@@ -171,7 +170,7 @@ fn damage_does_not_solve_a_task() {
     session.tell_story();
     assert!(!damage_form::can_damage(&session, n(2)));
     let damage = Damage::new("voted-for", None, "n3");
-    act(&mut session, ExtraInput::Damage { node: n(2), damage }.into());
+    act(&mut session, Input::Damage { node: n(2), damage });
     wait(&mut session, 100);
     assert_eq!(violated(&session), ["vote-once"]);
     assert_eq!(session.task().expect("it has one").state, TaskState::Failed);
@@ -188,7 +187,7 @@ fn random_damage(kinds: &[DamageKind], nodes: u64, rng: &mut KeyedRng) -> Input 
         _ => other.to_string(),
     };
     let damage = Damage::new(kind.field, kind.is_per_peer.then_some(other), &value);
-    ExtraInput::Damage { node, damage }.into()
+    Input::Damage { node, damage }
 }
 
 /// A run with random faults and random damage.
@@ -215,11 +214,10 @@ fn no_damage_makes_a_handler_or_a_checker_panic() {
         let played = HeadlessRun::of(&damaged_scenario(seed), UNTIL).expect("it is sound");
         let run = played.run();
         let applied = run.log().iter_from(0).filter(|record| record.kind() == EventKind::Input);
-        let fields =
-            applied.filter_map(|it| match run.inputs()[it.other as usize].input.decode() {
-                Intervention::Damage { damage, .. } => Some(damage.field),
-                _ => None,
-            });
+        let fields = applied.filter_map(|it| match run.inputs()[it.other as usize].input {
+            faultline_sim::Input::Damage { ref damage, .. } => Some(damage.field.clone()),
+            _ => None,
+        });
         fields.collect()
     };
     let runs = on_all_cores(iterations("FAULTLINE_DAMAGED_RUNS", 1_000), damaged_fields);

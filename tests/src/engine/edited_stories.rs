@@ -15,7 +15,7 @@ const LEADER: NodeId = NodeId(0);
 fn written() -> (Session, StoryDraft, Vec<Moment>) {
     let mut session = open(&sandbox("raft"));
     wait(&mut session, 300);
-    act(&mut session, Input::STEP_BY_STEP);
+    act(&mut session, Input::StepByStep);
     let (mut draft, mut moments) = (authoring::written_story(&session), Vec::new());
     for node in 0..5 {
         let input = match node {

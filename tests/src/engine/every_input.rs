@@ -5,14 +5,11 @@ use super::step_by_step::{act, sandbox, wait};
 use crate::support::random_commands::open;
 use faultline_lab::many_runs::ManyRuns;
 use faultline_lab::settings::{self, Setting};
-use faultline_lab::{
-    Command, Damage, ExtraInput, Input, NodeId, RoleShape, Scenario, Session, space_time,
-};
+use faultline_lab::{Command, Damage, Input, NodeId, RoleShape, Scenario, Session, space_time};
 use faultline_lab::{Span, Time};
-use faultline_sim::internal::Intervention;
 
 fn damage(node: NodeId, field: &str, about: Option<NodeId>, value: &str) -> Input {
-    ExtraInput::Damage { node, damage: Damage::new(field, about, value) }.into()
+    Input::Damage { node, damage: Damage::new(field, about, value) }
 }
 
 pub(super) fn leader(session: &Session) -> NodeId {
@@ -75,7 +72,7 @@ fn damage_to_the_leader_is_done_to_the_leader_of_each_of_many_runs() {
         before.apply(Command::RunTo(scenario.inputs[0].at)).expect("it can be played");
         while before.work(100_000) {}
         let its_leader = leader(&before);
-        let Intervention::Damage { node, damage: next } = scenario.inputs[0].input.decode() else {
+        let Input::Damage { node, damage: next } = scenario.inputs[0].input.clone() else {
             panic!("the first input is damage");
         };
         assert_eq!(node, its_leader, "seed {seed}");

@@ -11,7 +11,8 @@ use faultline_kernel::{NodeId, NodeStorage, Protocol, Span, SpanRange, Time};
 use faultline_lab::explore::questions;
 use faultline_protocols::{commit, crdt, fastpaxos, generals, multipaxos, mutex, paxos, raft};
 use faultline_sim::{
-    ErasedValue, EventKind, FlightView, MessageId, Override, Run, ScheduledInput, SimConfig, World,
+    ErasedValue, EventKind, FlightView, Input, MessageId, Override, Run, ScheduledInput, SimConfig,
+    World,
 };
 use faultline_worlds::{self as worlds, WorldConfig, WorldFactory};
 use std::collections::BTreeSet;
@@ -80,7 +81,12 @@ impl State {
                 if setup.question.timers.contains(&id)
                     && let Some(next) = self.spend(|it| &mut it.timeouts, 1)
                 {
-                    let fire = Input::Fire { node, timer: id.to_owned(), about: timer.about };
+                    let fire = Input::Fire {
+                        node,
+                        timer: id.to_owned(),
+                        about: timer.about,
+                        skips_wait: false,
+                    };
                     all.push((next, node, vec![fire]));
                 }
             }

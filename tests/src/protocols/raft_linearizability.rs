@@ -93,7 +93,10 @@ fn fast_clocks(bound_percent: u64, seed: u64) -> Scenario {
     }
     for cycle in 0..CUTS {
         let begin = Time(50_000) + Span(CYCLE.0 * cycle);
-        add(begin, Input::Fire { node: first, timer: "election".into(), about: None });
+        add(
+            begin,
+            Input::Fire { node: first, timer: "election".into(), about: None, skips_wait: false },
+        );
         add(begin + Span::millis(60), Input::cut(&[vec![first]]));
         for (number, node) in (0..40).zip([first, second, third].into_iter().cycle()) {
             let at = begin + Span::millis(20 + 6 * number);

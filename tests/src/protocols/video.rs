@@ -4,7 +4,8 @@
 use crate::support::iterations::iterations;
 use crate::support::run_outcome::count_notes;
 use faultline_kernel::{KeyedRng, RngPurpose, Time};
-use faultline_lab::{Bandwidth, ExtraInput, HeadlessRun, Scenario, ScheduledInput};
+use faultline_lab::{Bandwidth, HeadlessRun, Scenario, ScheduledInput};
+use faultline_sim::Input;
 
 const END: Time = Time(120_000_000);
 /// Just enough for a chunk of 500 kbit and its request in a second.
@@ -25,7 +26,7 @@ fn play(seed: u64, floor_kbps: u32, always_highest: bool) -> HeadlessRun {
     while at < END {
         let more = if rng.chance(500_000) { rng.below(6_000) as u32 } else { 0 };
         let limit = Some(Bandwidth::new(floor_kbps + more, Bandwidth::DEFAULT_QUEUE));
-        let input = ExtraInput::Bandwidth { scope: None, limit }.into();
+        let input = Input::Bandwidth { scope: None, limit };
         scenario.inputs.push(ScheduledInput { at, after: None, input });
         at.0 += rng.below(12_000_000);
     }

@@ -9,7 +9,7 @@ use faultline_kernel::Span;
 use faultline_lab::script::RemarkKind;
 use faultline_lab::writing::write_down;
 use faultline_lab::{Command, NodeId, Time};
-use faultline_sim::{EventKind, ExtraInput};
+use faultline_sim::{EventKind, Input};
 
 const SHOP: &str = "shop Gate Login Goods Orders Bank Store\nset workers = 1\n";
 
@@ -48,7 +48,7 @@ fn a_change_of_the_load_is_written_down() {
         [(40_000, Some(Span::millis(7)), Some(NodeId(0))), (90_000, None, None)]
     {
         execute(&mut session, Command::RunTo(Time(at)));
-        execute(&mut session, Command::Intervene(ExtraInput::Load { every, node }.into()));
+        execute(&mut session, Command::Intervene(Input::Load { every, node }));
     }
     let text = write_down(&session).expect("it has words").text;
     assert!(text.contains("load every 7ms at ") && text.contains("load off"), "{text}");

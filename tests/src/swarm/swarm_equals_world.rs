@@ -284,6 +284,11 @@ fn what_a_swarm_cannot_do_it_refuses() {
         .is_err()
     };
     assert!(refused(Input::Hold { on: true }));
-    assert!(refused(Input::Fire { node: NodeId(0), timer: "round".into(), about: None }));
+    assert!(refused(Input::Fire {
+        node: NodeId(0),
+        timer: "round".into(),
+        about: None,
+        skips_wait: false
+    }));
     assert!(!refused(Input::Heal));
 }

@@ -4,7 +4,6 @@ use crate::state::{FAULTS_BEGIN, Presence, cut_off_smaller_sides, node_id};
 use crate::texts::{list, text};
 use faultline_core::{Error, Input, Scenario, internal};
 use faultline_kernel::{NodeView, StripCell, Unit, Value};
-use faultline_sim::internal::Intervention;
 use faultline_sim::{Condition, World};
 
 /// The switches under which the answers hold as they are. Any other changes a rule.
@@ -62,17 +61,17 @@ pub(super) fn lost_disks(scenario: &Scenario, world: &World) -> Option<String> {
 }
 
 fn destroys_state(input: &Input) -> bool {
-    matches!(input.decode(), Intervention::LoseDisk { .. } | Intervention::Damage { .. })
+    matches!(input, Input::LoseDisk { .. } | Input::Damage { .. })
 }
 
 /// Whether a scenario has faults as soon as it starts, and whether it has any later.
 pub(super) fn has_faults(scenario: &Scenario) -> (bool, bool) {
-    let is_fault = |input: &Input| match input.decode() {
-        Intervention::Crash { .. }
-        | Intervention::CrashSome { .. }
-        | Intervention::Pause { .. }
-        | Intervention::Cut { .. }
-        | Intervention::CutLink { .. } => true,
+    let is_fault = |input: &Input| match *input {
+        Input::Crash { .. }
+        | Input::CrashSome { .. }
+        | Input::Pause { .. }
+        | Input::Cut { .. }
+        | Input::CutLink { .. } => true,
         _ => destroys_state(input),
     };
     let times = || scenario.inputs.iter().filter(|it| is_fault(&it.input)).map(|it| it.at);

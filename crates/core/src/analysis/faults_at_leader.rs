@@ -7,8 +7,7 @@ use crate::run::scenario_run::ScenarioRun;
 use crate::scenario::partitions::side_of;
 use crate::{Error, HeadlessRun, Input, Scenario};
 use faultline_kernel::{Damage, NodeId, ProtocolInfo, RoleShape, Span, Time};
-use faultline_sim::internal::Intervention;
-use faultline_sim::{ExtraInput, MarkLevel, Party, Progress, Record};
+use faultline_sim::{MarkLevel, Party, Progress, Record};
 
 /// The faults of a scenario that name its leader, at most so many: their places among the inputs,
 /// and that leader.
@@ -187,7 +186,7 @@ pub(super) fn renamed_with_requests(input: &Input, new_name: &dyn Fn(NodeId) -> 
     let mut changed = renamed(input, new_name);
     match &mut changed {
         Input::Request { node, .. } => *node = new_name(*node),
-        Input::Fire { node, about, .. } if input.fires_timer() => {
+        Input::Fire { node, about, .. } => {
             (*node, *about) = (new_name(*node), about.map(new_name));
         }
         _ => {}
@@ -197,26 +196,26 @@ pub(super) fn renamed_with_requests(input: &Input, new_name: &dyn Fn(NodeId) -> 
 
 /// The same input with other nodes, if it is a fault of nodes or links, or its repair.
 fn renamed(input: &Input, new_name: &dyn Fn(NodeId) -> NodeId) -> Input {
-    match input.decode() {
-        Intervention::Crash { node } => Input::Crash { node: new_name(node) },
-        Intervention::Restart { node } => Input::Restart { node: new_name(node) },
-        Intervention::Pause { node } => Input::Pause { node: new_name(node) },
-        Intervention::Resume { node } => Input::Resume { node: new_name(node) },
-        Intervention::LoseDisk { node } => Input::LoseDisk { node: new_name(node) },
-        Intervention::Damage { node, damage: Damage { field, about, value, .. } } => {
-            let value = NodeId::parse(&value).map_or(value, |named| new_name(named).to_string());
-            let damage = Damage::new(&field, about.map(new_name), &value);
-            ExtraInput::Damage { node: new_name(node), damage }.into()
+    match *input {
+        Input::Crash { node } => Input::Crash { node: new_name(node) },
+        Input::Restart { node } => Input::Restart { node: new_name(node) },
+        Input::Pause { node } => Input::Pause { node: new_name(node) },
+        Input::Resume { node } => Input::Resume { node: new_name(node) },
+        Input::LoseDisk { node } => Input::LoseDisk { node: new_name(node) },
+        Input::Damage { node, damage: Damage { ref field, about, ref value } } => {
+            let named = NodeId::parse(value).map(|named| new_name(named).to_string());
+            let damage = Damage::new(field, about.map(new_name), named.as_ref().unwrap_or(value));
+            Input::Damage { node: new_name(node), damage }
         }
-        Intervention::Clock { node, rate_ppm } => Input::Clock { node: new_name(node), rate_ppm },
-        Intervention::CutLink { from, to, both } => {
+        Input::Clock { node, rate_ppm } => Input::Clock { node: new_name(node), rate_ppm },
+        Input::CutLink { from, to, both } => {
             Input::CutLink { from: new_name(from), to: new_name(to), both }
         }
-        Intervention::HealLink { from, to, both } => {
+        Input::HealLink { from, to, both } => {
             Input::HealLink { from: new_name(from), to: new_name(to), both }
         }
-        Intervention::Cut { groups } => {
-            let mut groups = groups.to_vec();
+        Input::Cut { ref groups } => {
+            let mut groups = groups.clone();
             for party in groups.iter_mut().flatten() {
                 if let Party::Node(node) = party {
                     *node = new_name(*node);
@@ -224,18 +223,27 @@ fn renamed(input: &Input, new_name: &dyn Fn(NodeId) -> NodeId) -> Input {
             }
             Input::Cut { groups }
         }
-        Intervention::CrashSome { .. }
-        | Intervention::Fire { .. }
-        | Intervention::Request { .. }
-        | Intervention::Members { .. }
-        | Intervention::Heal
-        | Intervention::Setting(_)
-        | Intervention::Bandwidth { .. }
-        | Intervention::Message(..)
-        | Intervention::Hold { .. }
-        | Intervention::Timers { .. }
-        | Intervention::Yield { .. }
-        | Intervention::Choice { .. }
-        | Intervention::StepByStep => input.clone(),
+        Input::CrashSome { .. }
+        | Input::Fire { .. }
+        | Input::Request { .. }
+        | Input::Members { .. }
+        | Input::Heal
+        | Input::Loss { .. }
+        | Input::Duplication { .. }
+        | Input::Latency { .. }
+        | Input::Disk { .. }
+        | Input::Load { .. }
+        | Input::Override(_)
+        | Input::Bandwidth { .. }
+        | Input::Drop { .. }
+        | Input::Duplicate { .. }
+        | Input::Deliver { .. }
+        | Input::Delay { .. }
+        | Input::Hold { .. }
+        | Input::Timers { .. }
+        | Input::Yield { .. }
+        | Input::Partner { .. }
+        | Input::Ballot { .. }
+        | Input::StepByStep => input.clone(),
     }
 }

@@ -11,7 +11,6 @@ use crate::scenario::input_validation::check_input;
 use crate::session::Session;
 use crate::{Error, Input, Scenario, protocol_title};
 use faultline_kernel::{NodeId, RoleShape, Span, Unit};
-use faultline_sim::internal::Intervention;
 use faultline_sim::{ScheduledInput, Workload};
 
 /// How long a client waits that would have waited for ever.
@@ -123,37 +122,46 @@ pub(super) fn with_same_actions(own: &Scenario, id: &str, nodes: usize) -> Resul
 /// An intervention as another protocol knows it: a request for the same operation, or one that
 /// is written in the same way. Messages have no counterpart there.
 fn translated([own, other]: [&ProtocolEntry; 2], members: usize, input: &Input) -> Option<Input> {
-    let input = match input.decode() {
-        Intervention::Damage { .. }
-        | Intervention::Members { .. }
-        | Intervention::Message(..)
-        | Intervention::Hold { .. }
-        | Intervention::Timers { .. }
-        | Intervention::Yield { .. }
-        | Intervention::Choice { .. }
-        | Intervention::StepByStep => return None,
-        Intervention::Request { node, request, client, timeout } => {
-            let request = match request.and_then(|it| own.operation_of(it)) {
+    let input = match *input {
+        Input::Damage { .. }
+        | Input::Members { .. }
+        | Input::Drop { .. }
+        | Input::Duplicate { .. }
+        | Input::Deliver { .. }
+        | Input::Delay { .. }
+        | Input::Hold { .. }
+        | Input::Timers { .. }
+        | Input::Yield { .. }
+        | Input::Partner { .. }
+        | Input::Ballot { .. }
+        | Input::StepByStep => return None,
+        Input::Request { node, ref request, client, timeout } => {
+            let request = match request.as_ref().and_then(|it| own.operation_of(it)) {
                 Some(operation) => Some((other.request_for)(&operation)?),
-                None => request.cloned(),
+                None => request.clone(),
             };
             // A client with a time-out finds the server that answers in this protocol.
             Input::Request { node, request, client, timeout: timeout.or(Some(CLIENT_TIMEOUT)) }
         }
-        Intervention::Crash { .. }
-        | Intervention::CrashSome { .. }
-        | Intervention::Restart { .. }
-        | Intervention::Pause { .. }
-        | Intervention::Resume { .. }
-        | Intervention::LoseDisk { .. }
-        | Intervention::Clock { .. }
-        | Intervention::Fire { .. }
-        | Intervention::Cut { .. }
-        | Intervention::Heal
-        | Intervention::CutLink { .. }
-        | Intervention::HealLink { .. }
-        | Intervention::Setting(_)
-        | Intervention::Bandwidth { .. } => input.clone(),
+        Input::Crash { .. }
+        | Input::CrashSome { .. }
+        | Input::Restart { .. }
+        | Input::Pause { .. }
+        | Input::Resume { .. }
+        | Input::LoseDisk { .. }
+        | Input::Clock { .. }
+        | Input::Fire { .. }
+        | Input::Cut { .. }
+        | Input::Heal
+        | Input::CutLink { .. }
+        | Input::HealLink { .. }
+        | Input::Loss { .. }
+        | Input::Duplication { .. }
+        | Input::Latency { .. }
+        | Input::Disk { .. }
+        | Input::Load { .. }
+        | Input::Override(_)
+        | Input::Bandwidth { .. } => input.clone(),
     };
     let known = check_input(&input, other.about, members).is_ok()
         && other.decode_input(&input, members).is_ok();

@@ -5,7 +5,6 @@ use crate::session::network_gestures::links;
 use crate::{Input, Scenario};
 use faultline_kernel::NodeId;
 use faultline_sim::ScheduledInput;
-use faultline_sim::internal::Intervention;
 
 /// The rate of a clock that keeps time.
 const TRUE_RATE_PPM: u32 = 1_000_000;
@@ -38,7 +37,7 @@ pub(super) fn origins(scenario: &Scenario) -> Vec<Vec<usize>> {
             let is_link = |fault: &mut (Subject, usize)| matches!(fault.0, Subject::Link(_));
             healed = open.extract_if(.., is_link).collect();
             (healed_at, partition) = (Some(*at), None);
-        } else if let Intervention::Damage { node, .. } = input.decode() {
+        } else if let Input::Damage { node, .. } = *input {
             found.extend(open.iter().find(|it| it.0 == Subject::Node(node)).map(|it| it.1));
         }
         let (subjects, lasts) = subjects(input);

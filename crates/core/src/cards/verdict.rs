@@ -13,8 +13,7 @@ use crate::run::event_text::message_in_sentence;
 use crate::session::Session;
 use crate::why::{applied_rules, reasons};
 use faultline_kernel::{ExchangeRole, NodeId};
-use faultline_sim::internal::Reception;
-use faultline_sim::{Condition, EventKind, LossReason, World};
+use faultline_sim::{Condition, EventKind, LossReason, Reception, World};
 
 /// How many notes, or answers to clients, a card quotes. It counts the others.
 const SENTENCES_MAX: usize = 4;

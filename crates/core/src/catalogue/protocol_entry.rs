@@ -10,7 +10,6 @@ use faultline_kernel::{
     Damage, DamageKind, DamageValue, Knob, Metric, OpKind, Operation, Protocol, ProtocolConfig,
     ProtocolInfo, ProtocolRequest, RequestView, Spread,
 };
-use faultline_sim::internal::Intervention;
 use faultline_sim::{ErasedValue, ScheduledInput};
 use faultline_worlds::WorldFactory;
 use serde::de::DeserializeOwned;
@@ -111,8 +110,8 @@ impl ProtocolEntry {
         input: &Input,
         members: usize,
     ) -> Result<faultline_sim::Input<ErasedValue>, Error> {
-        if let Intervention::Damage { damage, .. } = input.decode() {
-            self.check_damage(&damage, members)?;
+        if let Input::Damage { ref damage, .. } = *input {
+            self.check_damage(damage, members)?;
         }
         let decode = |request: &Value| {
             let request = (self.decode_request)(request).map_err(|it| self.with_examples(it))?;

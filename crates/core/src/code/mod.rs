@@ -148,9 +148,7 @@ fn changed(session: &Session, change: impl FnOnce(&mut Scenario)) -> Result<Scen
     // The id of a server that is gone would now be that of a client.
     let is_gone =
         |node: &NodeId| nodes != servers(session) && node.0 >= nodes.min(servers(session));
-    scenario
-        .inputs
-        .retain(|scheduled| !scheduled.input.decode().required_nodes().iter().any(is_gone));
+    scenario.inputs.retain(|scheduled| !scheduled.input.required_nodes().iter().any(is_gone));
     scenario.adapt_to_settings()?;
     Ok(scenario)
 }

@@ -127,7 +127,7 @@ impl Player {
                 let mut timers = self.run.play.run.head().armed_timers(node);
                 timers.find(|timer| (timer.kind, timer.about) == (kind, about))?;
                 let timer = self.run.about.timers[usize::from(kind)].id.to_owned();
-                vec![Input::Fire { node, timer, about }]
+                vec![Input::Fire { node, timer, about, skips_wait: false }]
             }
             Action::Request(index) => {
                 vec![Input::request(node, Some(parse(question.requests[index].1).ok()?))]

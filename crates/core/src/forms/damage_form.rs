@@ -6,7 +6,7 @@ use crate::{Input, Session};
 use faultline_kernel::{
     Damage, DamageKind, DamageRefusal, DamageValue, Field, NodeId, StoredIn, Value,
 };
-use faultline_sim::{Condition, ExtraInput};
+use faultline_sim::Condition;
 
 /// A part of a node's state that can be damaged.
 #[derive(Clone, PartialEq, Debug)]
@@ -64,7 +64,7 @@ pub fn fill_in(
 ) -> Result<Input, DamageRefusal> {
     let damage = Damage::new(&form.present.field, form.present.about, value.trim());
     check_damage(session, node, &damage)?;
-    Ok(ExtraInput::Damage { node, damage }.into())
+    Ok(Input::Damage { node, damage })
 }
 
 fn check_damage(session: &Session, node: NodeId, damage: &Damage) -> Result<(), DamageRefusal> {

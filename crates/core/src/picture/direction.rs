@@ -10,7 +10,6 @@ use faultline_kernel::illustration::Bars;
 use faultline_kernel::{MessageKind, NodeId, Time};
 use faultline_picture::Explanation;
 use faultline_picture::internal::{self as layout, HIDDEN_BRIEF, Hidden, StoryPosition};
-use faultline_sim::internal::Intervention;
 use faultline_sim::{Log, MessageId};
 use std::cell::Cell;
 
@@ -256,9 +255,8 @@ impl<'a> Direction<'a> {
     /// for its result, and among many nodes they would hide the picture, so they are left out.
     fn earliest_recap(self, nodes: usize) -> Time {
         let Some((story, now)) = self.story.zip(self.story_time) else { return Time::ZERO };
-        let mut inputs = story.inputs.iter().filter(|it| it.at == now).map(|it| it.input.decode());
-        let is_action =
-            inputs.any(|it| !it.is_preparation() && !matches!(it, Intervention::Message(..)));
+        let mut inputs = story.inputs.iter().filter(|it| it.at == now).map(|it| &it.input);
+        let is_action = inputs.any(|it| !it.is_preparation() && it.message().is_none());
         let is_brief = (is_action || nodes > RECAP_NODES_MAX) && self.was_played_by_hand();
         if is_brief { Time(now.0.saturating_sub(1)) } else { Time::ZERO }
     }

@@ -8,9 +8,8 @@ use faultline_kernel::{NodeId, Time, Value};
 use faultline_picture::internal::{
     ClientEvent, ClientEventKind, Exchange, History, Incident, IncidentKind, Sending,
 };
-use faultline_sim::internal::Intervention;
 use faultline_sim::{
-    ErasedValue, EventKind, FlightView, LossReason, MessageId, RequestFate, ScheduledInput,
+    ErasedValue, EventKind, FlightView, Input, LossReason, MessageId, RequestFate, ScheduledInput,
 };
 
 /// How many events are read: the latest.
@@ -25,29 +24,38 @@ impl RunReader<'_> {
     fn is_fault(&self, event: u32) -> bool {
         let inputs = self.play.run.inputs();
         let input = self.log().get(event).and_then(|record| inputs.get(record.other as usize));
-        input.is_some_and(|it| match it.input.decode() {
-            Intervention::Fire { .. } | Intervention::Request { .. } => false,
-            Intervention::Crash { .. }
-            | Intervention::CrashSome { .. }
-            | Intervention::Restart { .. }
-            | Intervention::Pause { .. }
-            | Intervention::Resume { .. }
-            | Intervention::LoseDisk { .. }
-            | Intervention::Damage { .. }
-            | Intervention::Clock { .. }
-            | Intervention::Members { .. }
-            | Intervention::Cut { .. }
-            | Intervention::Heal
-            | Intervention::CutLink { .. }
-            | Intervention::HealLink { .. }
-            | Intervention::Setting(_)
-            | Intervention::Bandwidth { .. }
-            | Intervention::Message(..)
-            | Intervention::Hold { .. }
-            | Intervention::StepByStep => true,
-            Intervention::Timers { .. }
-            | Intervention::Yield { .. }
-            | Intervention::Choice { .. } => false,
+        input.is_some_and(|it| match it.input {
+            Input::Fire { .. } | Input::Request { .. } => false,
+            Input::Crash { .. }
+            | Input::CrashSome { .. }
+            | Input::Restart { .. }
+            | Input::Pause { .. }
+            | Input::Resume { .. }
+            | Input::LoseDisk { .. }
+            | Input::Damage { .. }
+            | Input::Clock { .. }
+            | Input::Members { .. }
+            | Input::Cut { .. }
+            | Input::Heal
+            | Input::CutLink { .. }
+            | Input::HealLink { .. }
+            | Input::Loss { .. }
+            | Input::Duplication { .. }
+            | Input::Latency { .. }
+            | Input::Disk { .. }
+            | Input::Load { .. }
+            | Input::Override(_)
+            | Input::Bandwidth { .. }
+            | Input::Drop { .. }
+            | Input::Duplicate { .. }
+            | Input::Deliver { .. }
+            | Input::Delay { .. }
+            | Input::Hold { .. }
+            | Input::StepByStep => true,
+            Input::Timers { .. }
+            | Input::Yield { .. }
+            | Input::Partner { .. }
+            | Input::Ballot { .. } => false,
         })
     }
 

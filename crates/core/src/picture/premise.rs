@@ -8,7 +8,6 @@ use crate::run::scenario_run::ScenarioRun;
 use crate::scenario::node_names::NodeNames;
 use faultline_kernel::{Knob, Span, SpanRange, Time, Unit};
 use faultline_picture::internal::{Statement, StatementKind as Kind};
-use faultline_sim::internal::{Intervention, Setting};
 use faultline_sim::{Input, MessageScope, NetworkConfig, Override};
 use std::sync::LazyLock;
 
@@ -168,14 +167,15 @@ impl Settings {
 
     /// Returns whether the input is about these settings.
     fn apply<R>(&mut self, input: &Input<R>) -> bool {
-        let Intervention::Setting(setting) = input.decode() else { return false };
-        match setting {
-            Setting::Loss { ppm } => self.whole.loss_ppm = ppm,
-            Setting::Duplication { ppm } => self.whole.duplicate_ppm = ppm,
-            Setting::Latency(range) => self.whole.latency = range,
-            Setting::Disk(range) => self.whole.disk = range,
-            Setting::Override(part) => self.set(part),
-            Setting::Load { every, .. } => self.load = every,
+        let range = |min, max| SpanRange { min: Span(min), max: Span(max) };
+        match *input {
+            Input::Loss { ppm } => self.whole.loss_ppm = ppm,
+            Input::Duplication { ppm } => self.whole.duplicate_ppm = ppm,
+            Input::Latency { min_us, max_us } => self.whole.latency = range(min_us, max_us),
+            Input::Disk { min_us, max_us } => self.whole.disk = range(min_us, max_us),
+            Input::Override(ref part) => self.set(part),
+            Input::Load { every, .. } => self.load = every,
+            _ => return false,
         }
         true
     }

@@ -18,8 +18,7 @@ use faultline_picture::internal::{
     Answer, Argument, Carried, Drawn, Ending, History, Labels, Relatives, Request, SceneMessage,
     Sending, ShownRun, Source, Statement, Violation,
 };
-use faultline_sim::internal::Reception;
-use faultline_sim::{ClientId, EventKind, Input, Log, LossReason, Party, Record};
+use faultline_sim::{ClientId, EventKind, Input, Log, LossReason, Party, Reception, Record};
 use std::cell::{Cell, OnceCell};
 
 /// Among how many events past messages and clients are looked for.

@@ -12,8 +12,7 @@ use crate::run::scenario_run::ScenarioRun;
 use crate::session::network_gestures::kept_cuts;
 use faultline_kernel::illustration::Phrase;
 use faultline_kernel::{NodeId, Span, Time};
-use faultline_sim::internal::{Intervention, MessageAction, Setting};
-use faultline_sim::{EventKind, Party, Record, RequestFate};
+use faultline_sim::{EventKind, Input, Party, Record, RequestFate};
 
 /// The message for an action that adds or removes nodes.
 const RESIZED: &str = "resized";
@@ -175,75 +174,72 @@ impl RunAt<'_> {
         use JournalIcon::{Crash, Cut, Hand, Repair};
         let scheduled = self.play.run.inputs().get(record.other as usize)?;
         let at = |id, node: NodeId| Some(Phrase::new(id).with("node", node));
-        let input = scheduled.input.decode();
-        let (icon, phrase) = match input {
+        let input = &scheduled.input;
+        let (icon, phrase) = match *input {
             // A scenario uses these to arrange what could have happened anyway.
-            Intervention::Fire { .. } | Intervention::Message(_, MessageAction::Deliver)
-                if scheduled.after.is_none() =>
-            {
+            Input::Fire { .. } | Input::Deliver { .. } if scheduled.after.is_none() => {
                 return None;
             }
             // A script orders the messages of one instant by delays of a few microseconds.
-            Intervention::Message(_, MessageAction::Delay(by)) if by < Span::millis(1) => {
+            Input::Delay { by_us, .. } if Span(by_us) < Span::millis(1) => {
                 return None;
             }
-            Intervention::Crash { node } => (Crash, at("crashed", node)),
-            Intervention::Pause { node } => (Crash, at("paused", node)),
-            Intervention::LoseDisk { node } => (Crash, at("erased-disk", node)),
-            Intervention::Damage { node, ref damage } => {
+            Input::Crash { node } => (Crash, at("crashed", node)),
+            Input::Pause { node } => (Crash, at("paused", node)),
+            Input::LoseDisk { node } => (Crash, at("erased-disk", node)),
+            Input::Damage { node, ref damage } => {
                 let change = damage_text(self.play.protocol.about, self.play.names(), damage);
                 (Crash, at("damaged", node).map(|p| p.with_phrase("change", Phrase::text(change))))
             }
-            Intervention::Restart { node } => (Repair, at("restarted", node)),
-            Intervention::Resume { node } => (Repair, at("resumed", node)),
-            Intervention::Cut { groups } => (Cut, cut(self.play, groups)),
-            Intervention::CutLink { from, to, both } => (
+            Input::Restart { node } => (Repair, at("restarted", node)),
+            Input::Resume { node } => (Repair, at("resumed", node)),
+            Input::Cut { ref groups } => (Cut, cut(self.play, groups)),
+            Input::CutLink { from, to, both } => (
                 Cut,
                 at(if both { "cut-links" } else { "cut-link" }, from)
                     .map(|it| it.with("other", to)),
             ),
-            Intervention::Yield { .. } => return None,
-            Intervention::Heal => (Repair, Some(Phrase::new("healed"))),
-            Intervention::HealLink { .. } => (Repair, None),
-            Intervention::StepByStep => (Hand, Some(Phrase::new("stopped-time"))),
-            Intervention::Timers { .. } | Intervention::Choice { .. } => (Hand, None),
-            Intervention::Hold { on } => (Hand, (!on).then(|| Phrase::new("let-run"))),
-            Intervention::Message(message, MessageAction::Deliver) => {
-                (Hand, at("delivered", message.to))
-            }
-            Intervention::Message(message, MessageAction::Drop) => {
-                (Hand, at("dropped", message.to))
-            }
-            Intervention::Fire { node, timer, .. } => {
+            Input::Yield { .. } => return None,
+            Input::Heal => (Repair, Some(Phrase::new("healed"))),
+            Input::HealLink { .. } => (Repair, None),
+            Input::StepByStep => (Hand, Some(Phrase::new("stopped-time"))),
+            Input::Timers { .. } | Input::Partner { .. } | Input::Ballot { .. } => (Hand, None),
+            Input::Hold { on } => (Hand, (!on).then(|| Phrase::new("let-run"))),
+            Input::Deliver { message } => (Hand, at("delivered", message.to)),
+            Input::Drop { message } => (Hand, at("dropped", message.to)),
+            Input::Fire { node, ref timer, .. } => {
                 let timer = Phrase::text(word(&[self.play.protocol.about.id, "timer", timer]));
                 (Hand, at("fired", node).map(|phrase| phrase.with_phrase("timer", timer)))
             }
-            Intervention::Members { last } => {
-                (Hand, Some(Phrase::new(RESIZED).with("sites", last.0 + 1)))
-            }
-            Intervention::Setting(Setting::Loss { ppm }) => {
+            Input::Members { last } => (Hand, Some(Phrase::new(RESIZED).with("sites", last.0 + 1))),
+            Input::Loss { ppm } => {
                 let percent = Phrase::text(percent(ppm));
                 (Hand, Some(Phrase::new("set-loss").with_phrase("percent", percent)))
             }
-            Intervention::Bandwidth { scope: None, limit: Some(limit) } => {
+            Input::Bandwidth { scope: None, limit: Some(limit) } => {
                 let phrase = Phrase::new("set-bandwidth").with("kbps", limit.kbps);
                 (Hand, Some(phrase.with("queue", limit.queue)))
             }
-            Intervention::CrashSome { .. }
-            | Intervention::Clock { .. }
-            | Intervention::Request { .. }
-            | Intervention::Setting(_)
-            | Intervention::Bandwidth { .. }
-            | Intervention::Message(..) => (Hand, None),
+            Input::CrashSome { .. }
+            | Input::Clock { .. }
+            | Input::Request { .. }
+            | Input::Duplication { .. }
+            | Input::Latency { .. }
+            | Input::Disk { .. }
+            | Input::Override(_)
+            | Input::Load { .. }
+            | Input::Bandwidth { .. }
+            | Input::Duplicate { .. }
+            | Input::Delay { .. } => (Hand, None),
         };
-        let phrase = if scheduled.after.is_some() { phrase } else { as_planned(&input, phrase) };
+        let phrase = if scheduled.after.is_some() { phrase } else { as_planned(input, phrase) };
         Some(Action { event, time: record.time, icon, phrase, request: None })
     }
 }
 
 /// Of the inputs that a scenario plans, only a partition has words of its own.
-fn as_planned<R>(input: &Intervention<'_, R>, phrase: Option<Phrase>) -> Option<Phrase> {
-    let (Intervention::Cut { groups }, mut phrase) = (input, phrase?) else { return None };
+fn as_planned<R>(input: &Input<R>, phrase: Option<Phrase>) -> Option<Phrase> {
+    let (Input::Cut { groups }, mut phrase) = (input, phrase?) else { return None };
     if groups.len() <= 2 {
         phrase.id = Some("see-cut");
     }

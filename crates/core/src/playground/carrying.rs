@@ -5,7 +5,6 @@ use crate::sources::library;
 use crate::{Input, Scenario, ScheduledInput, Session};
 use faultline_kernel::{Span, Time};
 use faultline_picture::sequence;
-use faultline_sim::ExtraInput;
 
 /// The branch that is shown, up to its moment, as a run that belongs to the reader: it has no
 /// story, no plan and no end, its picture hides nothing, and its timers run.
@@ -25,7 +24,7 @@ pub(super) fn without_story(session: &Session, mut run: Scenario) -> Scenario {
     (run.steps, run.expect, run.summary, run.library_id, run.view) = Default::default();
     (run.open_us, run.until_us, run.golden_us) = (None, None, None);
     // A reader's action starts the timers too, but not when it is replayed with other settings.
-    let input = Input::from(ExtraInput::Timers { on: true });
+    let input = Input::Timers { on: true };
     let last_switch = run.inputs.iter().rfind(|scheduled| scheduled.input.switches_timers());
     if last_switch.is_some_and(|scheduled| scheduled.input != input) {
         let last = run.inputs.last().map_or(Time::ZERO, |scheduled| scheduled.at);

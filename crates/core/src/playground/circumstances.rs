@@ -8,7 +8,6 @@ use crate::run::view_subject::witnesses;
 use faultline_kernel::illustration::{Past, ViewSubject};
 use faultline_kernel::playground::{Circumstances, Fault, PastViolation, Playground, Sentence};
 use faultline_kernel::{NodeId, Time, Value};
-use faultline_sim::internal::{Intervention, MessageAction};
 use faultline_sim::{Condition, EventKind, Input, Narrator, Record, World};
 
 /// How many of the latest inputs are read.
@@ -116,27 +115,37 @@ impl<'a> RunAt<'a> {
 
 /// An input is no fault if it only makes happen what could have happened anyway.
 fn fault_of<R>(input: &Input<R>) -> Option<Fault> {
-    Some(match input.decode() {
-        Intervention::Fire { .. }
-        | Intervention::Request { .. }
-        | Intervention::Members { .. }
-        | Intervention::Message(_, MessageAction::Deliver) => return None,
-        Intervention::Crash { node } => Fault::Crash(node),
-        Intervention::Restart { node } => Fault::Restart(node),
-        Intervention::Pause { node } => Fault::Pause(node),
-        Intervention::Resume { node } => Fault::Resume(node),
-        Intervention::LoseDisk { node } => Fault::LostDisk(node),
-        Intervention::Damage { node, .. } => Fault::Damage(node),
-        Intervention::Clock { node, .. } => Fault::Clock(node),
-        Intervention::Cut { .. } | Intervention::CutLink { .. } => Fault::Cut,
-        Intervention::Heal | Intervention::HealLink { .. } => Fault::Heal,
-        Intervention::CrashSome { .. }
-        | Intervention::Setting(_)
-        | Intervention::Bandwidth { .. }
-        | Intervention::Message(..)
-        | Intervention::Hold { .. }
-        | Intervention::StepByStep => Fault::Other,
-        Intervention::Timers { .. } | Intervention::Yield { .. } | Intervention::Choice { .. } => {
+    Some(match *input {
+        Input::Fire { .. }
+        | Input::Request { .. }
+        | Input::Members { .. }
+        | Input::Deliver { .. } => return None,
+        Input::Crash { node } => Fault::Crash(node),
+        Input::Restart { node } => Fault::Restart(node),
+        Input::Pause { node } => Fault::Pause(node),
+        Input::Resume { node } => Fault::Resume(node),
+        Input::LoseDisk { node } => Fault::LostDisk(node),
+        Input::Damage { node, .. } => Fault::Damage(node),
+        Input::Clock { node, .. } => Fault::Clock(node),
+        Input::Cut { .. } | Input::CutLink { .. } => Fault::Cut,
+        Input::Heal | Input::HealLink { .. } => Fault::Heal,
+        Input::CrashSome { .. }
+        | Input::Loss { .. }
+        | Input::Duplication { .. }
+        | Input::Latency { .. }
+        | Input::Disk { .. }
+        | Input::Load { .. }
+        | Input::Override(_)
+        | Input::Bandwidth { .. }
+        | Input::Drop { .. }
+        | Input::Duplicate { .. }
+        | Input::Delay { .. }
+        | Input::Hold { .. }
+        | Input::StepByStep => Fault::Other,
+        Input::Timers { .. }
+        | Input::Yield { .. }
+        | Input::Partner { .. }
+        | Input::Ballot { .. } => {
             return None;
         }
     })

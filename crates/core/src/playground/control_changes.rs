@@ -13,7 +13,6 @@ use faultline_kernel::illustration::Phrase;
 use faultline_kernel::playground::Resize;
 use faultline_kernel::{Span, Time};
 use faultline_sim::Condition;
-use faultline_sim::internal::Intervention;
 use faultline_sim::swarm::{TimeModel, check_inputs};
 
 /// A playground that has become a swarm keeps its counts for slices of this length.
@@ -111,7 +110,7 @@ fn resize_inputs(session: &Session, resize: &Resize, size: u64) -> Result<Vec<In
     }
     inputs.push(match request {
         Some(json) => Input::request(*asked, Some(crate::base::read_json::parse(json)?)),
-        None => Input::members(NodeId(u32::try_from(size - 1).expect("it counts nodes"))),
+        None => Input::Members { last: NodeId(u32::try_from(size - 1).expect("it counts nodes")) },
     });
     let running = shut_down.iter().copied().filter(|node| !is_down(*node));
     inputs.extend(running.map(|node| Input::Crash { node }));
@@ -140,7 +139,7 @@ fn replayed_with(session: &Session, control: &ControlRow, value: u64) -> Result<
     let mut scenario = settings::with_setting(session, &control.row, value)?;
     if control.is_size() {
         // An earlier change of the size would overrule this one.
-        scenario.inputs.retain(|it| !matches!(it.input.decode(), Intervention::Members { .. }));
+        scenario.inputs.retain(|it| !matches!(it.input, Input::Members { .. }));
     }
     open_at_last_action(session, &mut scenario);
     if has_membership_of(session, &scenario)? {
@@ -266,13 +265,13 @@ pub fn with_size(scenario: &Scenario, nodes: u64) -> Result<Scenario, Error> {
 
 /// A partition that names all of its sides would leave new nodes on a side of their own.
 fn suits_any_size(input: &Input) -> bool {
-    match input.decode() {
-        Intervention::Cut { groups } => groups.len() == 1,
-        Intervention::Crash { .. }
-        | Intervention::CrashSome { .. }
-        | Intervention::Restart { .. }
-        | Intervention::Request { .. }
-        | Intervention::Heal => true,
+    match *input {
+        Input::Cut { ref groups } => groups.len() == 1,
+        Input::Crash { .. }
+        | Input::CrashSome { .. }
+        | Input::Restart { .. }
+        | Input::Request { .. }
+        | Input::Heal => true,
         _ => false,
     }
 }

@@ -9,8 +9,7 @@ use crate::catalogue::decision_notes::News;
 use faultline_kernel::illustration::Argument;
 use faultline_kernel::playground::{Sentence, Tone};
 use faultline_kernel::{NodeId, Span, Time};
-use faultline_sim::internal::{Intervention, MessageAction};
-use faultline_sim::{EventKind, Record};
+use faultline_sim::{EventKind, Input, Record};
 
 /// How many decisions of one kind are listed between two actions. The last one counts the rest.
 const SIMILAR_MAX: usize = 3;
@@ -160,9 +159,9 @@ impl RunAt<'_> {
         let sending = |action: &Action| {
             let record = self.play.run.log().get(action.event)?;
             let input = self.play.run.inputs().get(record.other as usize);
-            match input.filter(|_| record.kind() == EventKind::Input)?.input.decode() {
-                Intervention::Message(id, MessageAction::Delay(by)) if by >= DELAY_MIN => {
-                    self.play.sending_named(&id)
+            match input.filter(|_| record.kind() == EventKind::Input)?.input {
+                Input::Delay { message, by_us } if Span(by_us) >= DELAY_MIN => {
+                    self.play.sending_named(&message)
                 }
                 _ => None,
             }

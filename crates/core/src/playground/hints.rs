@@ -8,7 +8,6 @@ use crate::{Input, NodeId, Party, Session};
 use faultline_kernel::Time;
 use faultline_kernel::illustration::Phrase;
 use faultline_sim::MarkLevel;
-use faultline_sim::internal::Intervention;
 use serde_json::Value;
 
 /// How many of the latest inputs are compared with a hint.
@@ -82,10 +81,10 @@ impl Progress<'_> {
         let is_aimed = |hits: &dyn Fn(NodeId) -> bool| {
             object.is_empty() || self.node(object, *time).is_some_and(hits)
         };
-        match (verb, input.decode()) {
-            ("crash", Intervention::Crash { node }) => is_aimed(&|it| it == node),
-            ("cut", Intervention::Cut { groups }) => is_aimed(&|it| self.is_cut_off(it, groups)),
-            ("restart", Intervention::Restart { .. }) | ("heal", Intervention::Heal) => true,
+        match (verb, input) {
+            ("crash", Input::Crash { node }) => is_aimed(&|it| it == *node),
+            ("cut", Input::Cut { groups }) => is_aimed(&|it| self.is_cut_off(it, groups)),
+            ("restart", Input::Restart { .. }) | ("heal", Input::Heal) => true,
             ("press", _) => self.button(object).is_some_and(|it| is_same_kind(&it.input, input)),
             _ => false,
         }

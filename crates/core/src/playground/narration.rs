@@ -15,7 +15,7 @@ use crate::{EventRow, HeadlessRun, Input, Session};
 use faultline_kernel::illustration::{Argument, Phrase};
 use faultline_kernel::playground::{Action, Button, Control, Playground, Sentence, Tone};
 use faultline_kernel::{NodeId, Time};
-use faultline_sim::{Bandwidth, EventKind, ExtraInput};
+use faultline_sim::{Bandwidth, EventKind};
 use std::sync::Arc;
 
 /// How many sentences a narration has.
@@ -261,12 +261,14 @@ impl RunAt<'_> {
             Action::Request(request) => {
                 self.play.protocol.encode_input(&faultline_sim::Input::request(node, Some(request)))
             }
-            Action::Fire(timer) => Input::Fire { node, timer: timer.to_owned(), about: None },
+            Action::Fire(timer) => {
+                Input::Fire { node, timer: timer.to_owned(), about: None, skips_wait: false }
+            }
             Action::Bandwidth(kbps) => {
                 let before = self.world.bandwidth(None);
                 let queue = before.map_or(Bandwidth::DEFAULT_QUEUE, |limit| limit.queue);
                 let limit = Some(Bandwidth::new(kbps, queue));
-                ExtraInput::Bandwidth { scope: None, limit }.into()
+                Input::Bandwidth { scope: None, limit }
             }
             Action::Crash => Input::Crash { node },
             Action::Restart => Input::Restart { node },

@@ -12,7 +12,7 @@ use crate::session::network_gestures::kept_cuts;
 use crate::{Error, Scenario, ScheduledInput, Session};
 use faultline_kernel::illustration::Phrase;
 use faultline_kernel::{Span, Time};
-use faultline_sim::{EventKind, ExtraInput, Input};
+use faultline_sim::{EventKind, Input};
 use serde_json::Value;
 use std::ops::Range;
 
@@ -35,7 +35,7 @@ pub fn without_action(session: &Session, event: u32) -> Result<Scenario, Error> 
             kept.push(input);
         } else if Some(index) == first_own && kept.iter().any(|it| it.input.switches_timers()) {
             // A reader's first action also starts the timers of a script, and they are to run.
-            kept.push(ScheduledInput { input: ExtraInput::Timers { on: true }.into(), ..input });
+            kept.push(ScheduledInput { input: Input::Timers { on: true }, ..input });
         }
     }
     replay(session, as_planned(&run.play.run, kept), session.end().time)
@@ -56,7 +56,7 @@ fn dropped_actions(session: &Session) -> Inputs {
         && session.opened_scenario().script().is_none()
         && inputs.iter().any(|it| it.input.switches_timers());
     inputs.drain(..session.branch_run().inherited_inputs.min(inputs.len()));
-    inputs.retain(|it| it.after.is_some() || drops_plan && !it.input.decode().is_preparation());
+    inputs.retain(|it| it.after.is_some() || drops_plan && !it.input.is_preparation());
     inputs
 }
 

@@ -6,15 +6,14 @@ use super::control_changes::{keeping_settings, sides_as_cut};
 use super::wording::say;
 use crate::forms::settings;
 use crate::run::event_text::EventFormatter;
-use crate::{Input, NodeId, Scenario, Session};
+use crate::{NodeId, Scenario, Session};
 use faultline_kernel::illustration::Phrase;
-use faultline_sim::internal::{Intervention, MessageAction};
-use faultline_sim::{Condition, EventKind, Record};
+use faultline_sim::{Condition, EventKind, Input, Record};
 
 /// A run in which nothing has happened yet, with the settings of this one, and the inputs that give
 /// it the faults of this moment. A reader may have prepared those for the next attempt.
 #[must_use]
-pub fn fresh_start(session: &Session) -> (Scenario, Vec<Input>) {
+pub fn fresh_start(session: &Session) -> (Scenario, Vec<crate::Input>) {
     let mut empty = Scenario { open_us: None, ..settings::branch_as_scenario(session) };
     empty.inputs.clear();
     empty.disks.clear();
@@ -33,7 +32,7 @@ pub fn fresh_start(session: &Session) -> (Scenario, Vec<Input>) {
         Condition::Paused => Some(Input::Pause { node }),
     }));
     faults.extend(crate::forms::link_form::changes(session).into_iter().map(Input::Override));
-    faults.extend(session.is_step_by_step().then_some(Input::STEP_BY_STEP));
+    faults.extend(session.is_step_by_step().then_some(Input::StepByStep));
     (keeping_settings(session, &empty).unwrap_or(empty), faults)
 }
 
@@ -59,18 +58,25 @@ impl RunAt<'_> {
         let latest = |kind| events.clone().rfind(|event| kind_of(event) == Some(kind));
         let formatter = EventFormatter { about: self.play.protocol.about, play: self.play };
         let text = |event| self.without_client_id(event).or(Some(formatter.row(event)?.text));
-        let node = match last.input.decode() {
+        let node = match last.input {
             // The reply is soon gone, so this says what the receiver made of the message.
-            Intervention::Message(_, MessageAction::Deliver) => {
+            Input::Deliver { .. } => {
                 let is_unseen = !is_explained && !self.play.network().holding();
                 return latest(Note).filter(|_| is_unseen).and_then(text);
             }
             // What has happened to a message is in the picture only for an instant.
-            Intervention::Message(..) if !self.play.network().holding() => return text(first),
+            Input::Drop { .. }
+            | Input::Duplicate { .. }
+            | Input::Deliver { .. }
+            | Input::Delay { .. }
+                if !self.play.network().holding() =>
+            {
+                return text(first);
+            }
             _ if is_explained => return None,
-            Intervention::Request { node, .. } => node,
-            Intervention::Fire { node, .. } if record.kind() == NoEffect => node,
-            Intervention::Fire { .. } | Intervention::Bandwidth { .. } => return text(first),
+            Input::Request { node, .. } => node,
+            Input::Fire { node, .. } if record.kind() == NoEffect => node,
+            Input::Fire { .. } | Input::Bandwidth { .. } => return text(first),
             _ => return None,
         };
         let about_node = |id| Some(say(self.play, "press", &Phrase::new(id).with("node", node)));

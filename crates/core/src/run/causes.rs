@@ -5,7 +5,6 @@ use crate::run::event_text::EventFormatter;
 use crate::run::scenario_run::ScenarioRun;
 use crate::run::view_subject;
 use faultline_kernel::NodeId;
-use faultline_sim::internal::{Intervention, MessageAction};
 use faultline_sim::{EventKind, Input, Record};
 use std::any::Any;
 
@@ -170,30 +169,39 @@ impl EventFormatter<'_> {
 
 /// Whether an input takes something away that a protocol may need.
 pub(crate) fn is_fault<R>(input: &Input<R>) -> bool {
-    match input.decode() {
-        Intervention::Crash { .. }
-        | Intervention::CrashSome { .. }
-        | Intervention::Pause { .. }
-        | Intervention::LoseDisk { .. }
-        | Intervention::Damage { .. }
-        | Intervention::Clock { .. }
-        | Intervention::Cut { .. }
-        | Intervention::CutLink { .. } => true,
-        Intervention::Message(_, action) => action == MessageAction::Drop,
-        Intervention::Restart { .. }
-        | Intervention::Resume { .. }
-        | Intervention::Fire { .. }
-        | Intervention::Request { .. }
-        | Intervention::Members { .. }
-        | Intervention::Heal
-        | Intervention::HealLink { .. }
-        | Intervention::Setting(_)
-        | Intervention::Bandwidth { .. }
-        | Intervention::Hold { .. }
-        | Intervention::Timers { .. }
-        | Intervention::Yield { .. }
-        | Intervention::Choice { .. }
-        | Intervention::StepByStep => false,
+    match *input {
+        Input::Crash { .. }
+        | Input::CrashSome { .. }
+        | Input::Pause { .. }
+        | Input::LoseDisk { .. }
+        | Input::Damage { .. }
+        | Input::Clock { .. }
+        | Input::Cut { .. }
+        | Input::CutLink { .. }
+        | Input::Drop { .. } => true,
+        Input::Duplicate { .. }
+        | Input::Deliver { .. }
+        | Input::Delay { .. }
+        | Input::Restart { .. }
+        | Input::Resume { .. }
+        | Input::Fire { .. }
+        | Input::Request { .. }
+        | Input::Members { .. }
+        | Input::Heal
+        | Input::HealLink { .. }
+        | Input::Loss { .. }
+        | Input::Duplication { .. }
+        | Input::Latency { .. }
+        | Input::Disk { .. }
+        | Input::Load { .. }
+        | Input::Override(_)
+        | Input::Bandwidth { .. }
+        | Input::Hold { .. }
+        | Input::Timers { .. }
+        | Input::Yield { .. }
+        | Input::Partner { .. }
+        | Input::Ballot { .. }
+        | Input::StepByStep => false,
     }
 }
 

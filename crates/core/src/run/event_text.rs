@@ -5,9 +5,8 @@ use crate::base::scene::Moment;
 use crate::catalogue::words::{self, TextArgument, plain, say, say_parts, span, word};
 use crate::run::scenario_run::ScenarioRun;
 use crate::scenario::node_names::NodeNames;
-use faultline_kernel::{NodeId, Note, ProtocolInfo, Value};
-use faultline_sim::internal::{Intervention, MessageAction, Reception};
-use faultline_sim::{AnswerFate, EventKind, LossReason, MessageId, Record, RequestFate};
+use faultline_kernel::{NodeId, Note, ProtocolInfo, Span, Value};
+use faultline_sim::{AnswerFate, EventKind, Input, LossReason, Reception, Record, RequestFate};
 use std::cmp::Ordering;
 
 /// Turns the events of a run into text.
@@ -270,13 +269,13 @@ impl EventFormatter<'_> {
     }
 
     fn input(&self, record: &Record) -> String {
-        let input = self.play.run.inputs().get(record.other as usize).map(|it| it.input.decode());
+        let input = self.play.run.inputs().get(record.other as usize).map(|it| &it.input);
         let named = match input {
-            Some(Intervention::Message(message, action)) => self.message_input(&message, action),
-            Some(Intervention::Clock { node, rate_ppm }) if record.kind() == EventKind::Input => {
+            Some(&Input::Clock { node, rate_ppm }) if record.kind() == EventKind::Input => {
                 self.clock_input(record, node, rate_ppm)
             }
-            _ => None,
+            Some(input) => self.message_input(input),
+            None => None,
         };
         named.or_else(|| self.play.input_text(record.other)).unwrap_or_default()
     }
@@ -294,22 +293,25 @@ impl EventFormatter<'_> {
         Some(say(id, &[("node", node), ("offset", span(offset).into()), ("rate", rate)]))
     }
 
-    /// What is done to a message, with its kind. It is `None` if no such message was sent.
-    fn message_input(&self, message: &MessageId, action: MessageAction) -> Option<String> {
-        let sending = self.play.sending_named(message)?;
+    /// What is done to a message, with its kind. It is `None` if the input names no message that
+    /// was sent.
+    fn message_input<R>(&self, input: &Input<R>) -> Option<String> {
+        let message = input.message()?;
+        let sending = self.play.sending_named(&message)?;
         let kind = &self.about.messages[usize::from(self.play.run.log().get(sending)?.subkind())];
         let name =
             self.play.brief(sending).unwrap_or_else(|| word(&[self.about.id, "message", kind.id]));
         let [from, to] = [message.from, message.to].map(|node| self.play.names().node(node));
         let mut arguments = vec![("name", name.into()), ("from", from), ("to", to)];
-        let id = match action {
-            MessageAction::Drop => "input-drop-named",
-            MessageAction::Duplicate => "input-duplicate-named",
-            MessageAction::Deliver => "input-deliver-named",
-            MessageAction::Delay(by) => {
-                arguments.push(("by", span(by).into()));
+        let id = match *input {
+            Input::Drop { .. } => "input-drop-named",
+            Input::Duplicate { .. } => "input-duplicate-named",
+            Input::Deliver { .. } => "input-deliver-named",
+            Input::Delay { by_us, .. } => {
+                arguments.push(("by", span(Span(by_us)).into()));
                 "input-delay-named"
             }
+            _ => return None,
         };
         Some(say(id, &arguments))
     }

@@ -8,7 +8,6 @@ use crate::run::event_text::label;
 use crate::run::scenario_run::ScenarioRun;
 use crate::scenario::node_names::NodeNames;
 use faultline_kernel::{Damage, NodeId, ProtocolInfo, Span, SpanRange};
-use faultline_sim::internal::{Choice, Intervention, MessageAction, Setting};
 use faultline_sim::{Bandwidth, MessageScope, Override, Party};
 
 /// How many characters the list of the nodes on one side of a partition has at most. Of a longer
@@ -69,59 +68,61 @@ impl ScenarioRun {
 pub(crate) fn input_text(about: &ProtocolInfo, names: &NodeNames, input: &Input) -> String {
     let node = |node: NodeId| ("node", names.node(node));
     let link = |from: NodeId, to: NodeId| vec![("from", names.node(from)), ("to", names.node(to))];
-    let (id, arguments): Sentence = match input.decode() {
-        Intervention::Crash { node: at } => ("input-crash", vec![node(at)]),
-        Intervention::CrashSome { ppm } => {
-            ("input-crash-some", vec![("percent", percent(ppm).into())])
+    let share = |ppm| vec![("percent", percent(ppm).into())];
+    let time = |min, max| vec![("time", range(Span(min), Span(max)).into())];
+    let (id, arguments): Sentence = match *input {
+        Input::Crash { node: at } => ("input-crash", vec![node(at)]),
+        Input::CrashSome { ppm } => ("input-crash-some", share(ppm)),
+        Input::Restart { node: at } => ("input-restart", vec![node(at)]),
+        Input::Pause { node: at } => ("input-pause", vec![node(at)]),
+        Input::Resume { node: at } => ("input-resume", vec![node(at)]),
+        Input::LoseDisk { node: at } => ("input-lose-disk", vec![node(at)]),
+        Input::Damage { node: at, ref damage } => {
+            ("input-damage", vec![node(at), ("change", damage_text(about, names, damage).into())])
         }
-        Intervention::Restart { node: at } => ("input-restart", vec![node(at)]),
-        Intervention::Pause { node: at } => ("input-pause", vec![node(at)]),
-        Intervention::Resume { node: at } => ("input-resume", vec![node(at)]),
-        Intervention::LoseDisk { node: at } => ("input-lose-disk", vec![node(at)]),
-        Intervention::Damage { node: at, damage } => {
-            ("input-damage", vec![node(at), ("change", damage_text(about, names, &damage).into())])
-        }
-        Intervention::Clock { node: at, rate_ppm } => {
+        Input::Clock { node: at, rate_ppm } => {
             ("input-clock", vec![node(at), ("rate", (rate_ppm / 10_000).into())])
         }
         // A script stops the timers, and fires this one when it is due, which is not early.
-        Intervention::Fire { node: at, timer: "work", .. } => ("input-fire-work", vec![node(at)]),
-        Intervention::Fire { node: at, timer, .. } => {
+        Input::Fire { node: at, ref timer, .. } if timer == "work" => {
+            ("input-fire-work", vec![node(at)])
+        }
+        Input::Fire { node: at, ref timer, .. } => {
             ("input-fire", vec![node(at), ("timer", word(&[about.id, "timer", timer]).into())])
         }
-        Intervention::Request { node: at, .. } => ("input-request", vec![node(at)]),
-        Intervention::Members { last } => ("input-members", vec![node(last)]),
-        Intervention::Cut { groups } => cut_message(names, groups),
-        Intervention::Heal => ("input-heal", Vec::new()),
-        Intervention::CutLink { from, to, both: false } => ("input-cut-link", link(from, to)),
-        Intervention::CutLink { from, to, both: true } => ("input-cut-link-both", link(from, to)),
-        Intervention::HealLink { from, to, both: false } => ("input-heal-link", link(from, to)),
-        Intervention::HealLink { from, to, both: true } => ("input-heal-link-both", link(from, to)),
-        Intervention::Setting(setting) => setting_message(names, setting),
-        Intervention::Bandwidth { scope, limit } => bandwidth_message(names, scope, limit),
-        Intervention::Message(message, action) => {
+        Input::Request { node: at, .. } => ("input-request", vec![node(at)]),
+        Input::Members { last } => ("input-members", vec![node(last)]),
+        Input::Cut { ref groups } => cut_message(names, groups),
+        Input::Heal => ("input-heal", Vec::new()),
+        Input::CutLink { from, to, both: false } => ("input-cut-link", link(from, to)),
+        Input::CutLink { from, to, both: true } => ("input-cut-link-both", link(from, to)),
+        Input::HealLink { from, to, both: false } => ("input-heal-link", link(from, to)),
+        Input::HealLink { from, to, both: true } => ("input-heal-link-both", link(from, to)),
+        Input::Loss { ppm } => ("input-loss", share(ppm)),
+        Input::Duplication { ppm } => ("input-duplication", share(ppm)),
+        Input::Latency { min_us, max_us } => ("input-latency", time(min_us, max_us)),
+        Input::Disk { min_us, max_us } => ("input-disk", time(min_us, max_us)),
+        Input::Load { every: Some(it), .. } => ("input-load", vec![("time", span(it).into())]),
+        Input::Load { every: None, .. } => ("input-load-off", Vec::new()),
+        Input::Override(ref part) => override_message(names, part),
+        Input::Bandwidth { ref scope, limit } => bandwidth_message(names, scope.as_ref(), limit),
+        Input::Drop { message } => ("input-drop", link(message.from, message.to)),
+        Input::Duplicate { message } => ("input-duplicate", link(message.from, message.to)),
+        Input::Deliver { message } => ("input-deliver", link(message.from, message.to)),
+        Input::Delay { message, by_us } => {
             let mut arguments = link(message.from, message.to);
-            match action {
-                MessageAction::Drop => ("input-drop", arguments),
-                MessageAction::Duplicate => ("input-duplicate", arguments),
-                MessageAction::Deliver => ("input-deliver", arguments),
-                MessageAction::Delay(by) => {
-                    arguments.push(("by", span(by).into()));
-                    ("input-delay", arguments)
-                }
-            }
+            arguments.push(("by", span(Span(by_us)).into()));
+            ("input-delay", arguments)
         }
-        Intervention::Hold { on: true } => ("input-hold-on", Vec::new()),
-        Intervention::Hold { on: false } => ("input-hold-off", Vec::new()),
-        Intervention::StepByStep => ("input-step-by-step", Vec::new()),
-        Intervention::Yield { .. } => ("input-yield", Vec::new()),
-        Intervention::Timers { on: true } => ("input-timers-on", Vec::new()),
-        Intervention::Timers { on: false } => ("input-timers-off", Vec::new()),
-        Intervention::Choice { node: at, choice: Choice::Partner(partner) } => {
-            ("input-partner", link(at, partner))
-        }
-        Intervention::Choice { node: at, choice: Choice::Ballot(number) } => {
-            ("input-ballot", vec![node(at), ("ballot", number.into())])
+        Input::Hold { on: true } => ("input-hold-on", Vec::new()),
+        Input::Hold { on: false } => ("input-hold-off", Vec::new()),
+        Input::StepByStep => ("input-step-by-step", Vec::new()),
+        Input::Yield { .. } => ("input-yield", Vec::new()),
+        Input::Timers { on: true } => ("input-timers-on", Vec::new()),
+        Input::Timers { on: false } => ("input-timers-off", Vec::new()),
+        Input::Partner { node: at, partner } => ("input-partner", link(at, partner)),
+        Input::Ballot { node: at, ref number } => {
+            ("input-ballot", vec![node(at), ("ballot", number.as_str().into())])
         }
     };
     say(id, &arguments)
@@ -145,27 +146,13 @@ pub(crate) fn damage_value(about: &ProtocolInfo, names: &NodeNames, damage: &Dam
     say_if_known(&id, &[("value", value.as_str().into())]).unwrap_or(value)
 }
 
-fn setting_message(names: &NodeNames, setting: Setting<'_>) -> Sentence {
-    let share = |ppm| vec![("percent", percent(ppm).into())];
-    let time = |SpanRange { min, max }| vec![("time", range(min, max).into())];
-    match setting {
-        Setting::Loss { ppm } => ("input-loss", share(ppm)),
-        Setting::Duplication { ppm } => ("input-duplication", share(ppm)),
-        Setting::Latency(latency) => ("input-latency", time(latency)),
-        Setting::Disk(writes) => ("input-disk", time(writes)),
-        Setting::Load { every: Some(it), .. } => ("input-load", vec![("time", span(it).into())]),
-        Setting::Load { every: None, .. } => ("input-load-off", Vec::new()),
-        Setting::Override(part) => override_message(names, part),
-    }
-}
-
 fn bandwidth_message(
     names: &NodeNames,
-    scope: Option<MessageScope>,
+    scope: Option<&MessageScope>,
     limit: Option<Bandwidth>,
 ) -> Sentence {
     let mut arguments = match scope {
-        Some(scope) => scope_arguments(names, &scope),
+        Some(scope) => scope_arguments(names, scope),
         None => vec![("scope", "all".into())],
     };
     let Some(limit) = limit else { return ("input-bandwidth-off", arguments) };

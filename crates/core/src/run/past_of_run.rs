@@ -6,8 +6,7 @@ use faultline_kernel::illustration::{
     Arrival, Journey, Past, PastNote, PastRequest, Round, ViewSubject,
 };
 use faultline_kernel::{MessageView, NodeId, Span, Time, Value};
-use faultline_sim::internal::Reception;
-use faultline_sim::{AnswerFate, EventKind, Input, Record, RequestFate};
+use faultline_sim::{AnswerFate, EventKind, Input, Reception, Record, RequestFate};
 
 /// How many notes, inputs or requests a protocol gets to see at most: the latest ones.
 const LATEST_MAX: usize = 4_096;

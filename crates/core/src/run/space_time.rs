@@ -5,8 +5,7 @@ use crate::base::scene::{Condition, Scene};
 use crate::run::scenario_run::ScenarioRun;
 use faultline_kernel::{NodeId, ProtocolInfo, Time};
 pub use faultline_picture::internal::{Arrow, ArrowEnd, EventMark, NodeSegment, SpaceTime};
-use faultline_sim::internal::{Intervention, Reception};
-use faultline_sim::{EventKind, Log, NO_EVENT, Record, World};
+use faultline_sim::{EventKind, Input, Log, NO_EVENT, Reception, Record, World};
 
 /// The share of its way at which a message waits on an ordered channel.
 const WAITING_AT: f32 = 0.9;
@@ -40,36 +39,45 @@ fn changes(play: &ScenarioRun, event: u32, record: &Record) -> Vec<(NodeId, Cond
         _ => None,
     };
     let Some(scheduled) = input else { return Vec::new() };
-    match scheduled.input.decode() {
-        Intervention::Crash { .. } | Intervention::Pause { .. } => was(Condition::Up),
-        Intervention::Resume { .. } => was(Condition::Paused),
-        Intervention::Damage { .. } if play.has_restarted_node(event) => was(Condition::Up),
+    match scheduled.input {
+        Input::Crash { .. } | Input::Pause { .. } => was(Condition::Up),
+        Input::Resume { .. } => was(Condition::Paused),
+        Input::Damage { .. } if play.has_restarted_node(event) => was(Condition::Up),
         // The log does not say which nodes it has hit.
-        Intervention::CrashSome { .. } => {
+        Input::CrashSome { .. } => {
             let conditions = |world: &World| {
                 world.members().iter().map(|it| (it.id, world.condition(it.id))).collect()
             };
             play.run.with_world_at(event, u32::MAX, conditions).unwrap_or_default()
         }
-        Intervention::Restart { .. }
-        | Intervention::LoseDisk { .. }
-        | Intervention::Damage { .. }
-        | Intervention::Clock { .. }
-        | Intervention::Fire { .. }
-        | Intervention::Request { .. }
-        | Intervention::Members { .. }
-        | Intervention::Cut { .. }
-        | Intervention::Heal
-        | Intervention::CutLink { .. }
-        | Intervention::HealLink { .. }
-        | Intervention::Setting(_)
-        | Intervention::Bandwidth { .. }
-        | Intervention::Message(..)
-        | Intervention::Hold { .. }
-        | Intervention::Timers { .. }
-        | Intervention::Yield { .. }
-        | Intervention::Choice { .. }
-        | Intervention::StepByStep => Vec::new(),
+        Input::Restart { .. }
+        | Input::LoseDisk { .. }
+        | Input::Damage { .. }
+        | Input::Clock { .. }
+        | Input::Fire { .. }
+        | Input::Request { .. }
+        | Input::Members { .. }
+        | Input::Cut { .. }
+        | Input::Heal
+        | Input::CutLink { .. }
+        | Input::HealLink { .. }
+        | Input::Loss { .. }
+        | Input::Duplication { .. }
+        | Input::Latency { .. }
+        | Input::Disk { .. }
+        | Input::Load { .. }
+        | Input::Override(_)
+        | Input::Bandwidth { .. }
+        | Input::Drop { .. }
+        | Input::Duplicate { .. }
+        | Input::Deliver { .. }
+        | Input::Delay { .. }
+        | Input::Hold { .. }
+        | Input::Timers { .. }
+        | Input::Yield { .. }
+        | Input::Partner { .. }
+        | Input::Ballot { .. }
+        | Input::StepByStep => Vec::new(),
     }
 }
 

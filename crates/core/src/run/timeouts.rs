@@ -3,8 +3,7 @@
 use crate::base::scene::Scene;
 use crate::run::scenario_run::ScenarioRun;
 use faultline_kernel::{NodeId, Span, Time};
-use faultline_sim::FlightStatus;
-use faultline_sim::internal::Intervention;
+use faultline_sim::{FlightStatus, Input};
 
 /// The end of a timer is the last of so many parts of its time.
 const PARTS: u64 = 4;
@@ -38,10 +37,11 @@ impl ScenarioRun {
         if next.or_else(|| self.run.next_due()) != Some(until) {
             return None;
         }
-        let is_shown = |id| self.protocol.about.timers.iter().any(|it| it.shown && it.id == id);
-        let inputs = planned.iter().take_while(|it| it.at == until).map(|it| it.input.decode());
-        let fired = inputs.filter_map(|input| match input {
-            Intervention::Fire { node, timer, .. } if is_shown(timer) => Some(node),
+        let is_shown =
+            |id: &str| self.protocol.about.timers.iter().any(|it| it.shown && it.id == id);
+        let inputs = planned.iter().take_while(|it| it.at == until).map(|it| &it.input);
+        let fired = inputs.filter_map(|input| match *input {
+            Input::Fire { node, ref timer, .. } if is_shown(timer) => Some(node),
             _ => None,
         });
         let nodes = Vec::from_iter(fired);

@@ -3,8 +3,7 @@
 use crate::run::scenario_run::ScenarioRun;
 use faultline_kernel::illustration::{DecisiveEvent, Figure, Illustration, ViewSubject};
 use faultline_kernel::{NodeId, Value};
-use faultline_sim::internal::Intervention;
-use faultline_sim::{EventKind, MarkLevel, Party, Record};
+use faultline_sim::{EventKind, Input, MarkLevel, Party, Record};
 
 /// How many of the latest inputs, and of the latest marked events, are read.
 pub(crate) const EVENTS_READ_MAX: usize = 64;
@@ -82,36 +81,45 @@ impl Happenings {
         for event in index.events(EventKind::Input, 0, events).iter().rev().take(EVENTS_READ_MAX) {
             let scheduled = log.get(*event).and_then(|it| play.run.inputs().get(it.other as usize));
             let Some(scheduled) = scheduled else { continue };
-            let nodes = match scheduled.input.decode() {
-                Intervention::Request { node, .. } | Intervention::Fire { node, .. } => {
+            let nodes = match scheduled.input {
+                Input::Request { node, .. } | Input::Fire { node, .. } => {
                     asked.push(node);
                     continue;
                 }
-                Intervention::Cut { groups } => {
+                Input::Cut { ref groups } => {
                     let side = smallest_side(groups, play.members());
                     cut_off.get_or_insert_with(|| side.clone());
                     side
                 }
-                Intervention::Crash { .. }
-                | Intervention::CrashSome { .. }
-                | Intervention::Restart { .. }
-                | Intervention::Pause { .. }
-                | Intervention::Resume { .. }
-                | Intervention::LoseDisk { .. }
-                | Intervention::Damage { .. }
-                | Intervention::Clock { .. }
-                | Intervention::Members { .. }
-                | Intervention::Heal
-                | Intervention::CutLink { .. }
-                | Intervention::HealLink { .. }
-                | Intervention::Setting(_)
-                | Intervention::Bandwidth { .. }
-                | Intervention::Message(..)
-                | Intervention::Hold { .. }
-                | Intervention::StepByStep => scheduled.input.nodes(),
-                Intervention::Timers { .. }
-                | Intervention::Yield { .. }
-                | Intervention::Choice { .. } => Vec::new(),
+                Input::Crash { .. }
+                | Input::CrashSome { .. }
+                | Input::Restart { .. }
+                | Input::Pause { .. }
+                | Input::Resume { .. }
+                | Input::LoseDisk { .. }
+                | Input::Damage { .. }
+                | Input::Clock { .. }
+                | Input::Members { .. }
+                | Input::Heal
+                | Input::CutLink { .. }
+                | Input::HealLink { .. }
+                | Input::Loss { .. }
+                | Input::Duplication { .. }
+                | Input::Latency { .. }
+                | Input::Disk { .. }
+                | Input::Load { .. }
+                | Input::Override(_)
+                | Input::Bandwidth { .. }
+                | Input::Drop { .. }
+                | Input::Duplicate { .. }
+                | Input::Deliver { .. }
+                | Input::Delay { .. }
+                | Input::Hold { .. }
+                | Input::StepByStep => scheduled.input.nodes(),
+                Input::Timers { .. }
+                | Input::Yield { .. }
+                | Input::Partner { .. }
+                | Input::Ballot { .. } => Vec::new(),
             };
             faulty.extend(nodes);
             last_fault.get_or_insert(*event);

@@ -6,7 +6,6 @@ use crate::scenario::{INPUTS_MAX, Network, TIME_MAX};
 use crate::{Error, Input};
 use faultline_kernel::{BallotNumber, NodeId, ProtocolInfo, Span, SpanRange, Time};
 use faultline_script::amounts::{share_text, span_text};
-use faultline_sim::internal::{Choice, Intervention, MessageAction, Setting};
 use faultline_sim::{Bandwidth, LINK_KBPS_MAX, LINK_QUEUE_MAX};
 use faultline_sim::{MessageScope, Override, ScheduledInput, Workload};
 use serde_json::Value;
@@ -69,74 +68,60 @@ pub(crate) fn check_input(
     about: &ProtocolInfo,
     members: usize,
 ) -> Result<(), Error> {
-    let input = input.decode();
     if let Some(node) = input.required_nodes().iter().find(|node| node.index() >= members) {
         return Err(Error::new(format!("there is no {node}; the last node is n{members}")));
     }
-    match input {
-        Intervention::Request { .. } | Intervention::Setting(Setting::Load { .. })
-            if about.requests.is_empty() =>
-        {
+    match *input {
+        Input::Request { .. } | Input::Load { .. } if about.requests.is_empty() => {
             Err(Error::new("only the clients of this run make requests"))
         }
-        Intervention::Request { timeout, .. } => timeout.map_or(Ok(()), check_client_timeout),
-        Intervention::CrashSome { ppm } => check_share("ppm", ppm),
-        Intervention::Clock { rate_ppm, .. } => {
+        Input::Request { timeout, .. } => timeout.map_or(Ok(()), check_client_timeout),
+        Input::CrashSome { ppm } => check_share("ppm", ppm),
+        Input::Clock { rate_ppm, .. } => {
             check_bounds("rate_ppm", rate_ppm.into(), 1_000, 100_000_000)
         }
-        Intervention::Fire { timer, .. } => check_timer(timer, about),
-        Intervention::Cut { groups } if groups.len() > GROUPS_MAX => {
+        Input::Fire { ref timer, .. } => check_timer(timer, about),
+        Input::Cut { ref groups } if groups.len() > GROUPS_MAX => {
             let message = format!("{} are too many; {GROUPS_MAX} are allowed", groups.len());
             Err(Error::new(message).within("groups"))
         }
-        Intervention::Choice { node, choice } => check_choice(node, &choice),
-        Intervention::Setting(setting) => check_setting(setting, members),
-        Intervention::Bandwidth { scope, limit } => {
-            scope.map_or(Ok(()), |scope| check_scope(&scope, members))?;
-            limit.map_or(Ok(()), check_bandwidth)
-        }
-        Intervention::Message(_, MessageAction::Delay(by)) => {
-            check_bounds("by_us", by.0, 0, TIME_MAX.0)
-        }
-        // The protocol's entry in the catalogue checks damage, when it decodes the input.
-        Intervention::Crash { .. }
-        | Intervention::Restart { .. }
-        | Intervention::Pause { .. }
-        | Intervention::Resume { .. }
-        | Intervention::LoseDisk { .. }
-        | Intervention::Damage { .. }
-        | Intervention::Members { .. }
-        | Intervention::Cut { .. }
-        | Intervention::Heal
-        | Intervention::CutLink { .. }
-        | Intervention::HealLink { .. }
-        | Intervention::Message(..)
-        | Intervention::Hold { .. }
-        | Intervention::Timers { .. }
-        | Intervention::Yield { .. }
-        | Intervention::StepByStep => Ok(()),
-    }
-}
-
-fn check_choice(node: NodeId, choice: &Choice) -> Result<(), Error> {
-    match choice {
-        Choice::Partner(partner) if *partner == node => {
+        Input::Partner { node, partner } if partner == node => {
             Err(Error::new("a node cannot be its own partner").within("about"))
         }
-        Choice::Ballot(number) if BallotNumber::parse(number).is_none() => {
+        Input::Ballot { ref number, .. } if BallotNumber::parse(number).is_none() => {
             Err(Error::new(BallotNumber::FORMS).within("value"))
         }
-        Choice::Partner(_) | Choice::Ballot(_) => Ok(()),
-    }
-}
-
-fn check_setting(setting: Setting<'_>, members: usize) -> Result<(), Error> {
-    match setting {
-        Setting::Loss { ppm } | Setting::Duplication { ppm } => check_share("ppm", ppm),
-        Setting::Latency(SpanRange { min, max }) => check_range([min.0, max.0], 1),
-        Setting::Disk(SpanRange { min, max }) => check_range([min.0, max.0], 0),
-        Setting::Override(part) => check_override(part, members),
-        Setting::Load { every, .. } => every.map_or(Ok(()), check_interval),
+        Input::Loss { ppm } | Input::Duplication { ppm } => check_share("ppm", ppm),
+        Input::Latency { min_us, max_us } => check_range([min_us, max_us], 1),
+        Input::Disk { min_us, max_us } => check_range([min_us, max_us], 0),
+        Input::Override(ref part) => check_override(part, members),
+        Input::Load { every, .. } => every.map_or(Ok(()), check_interval),
+        Input::Bandwidth { ref scope, limit } => {
+            scope.as_ref().map_or(Ok(()), |scope| check_scope(scope, members))?;
+            limit.map_or(Ok(()), check_bandwidth)
+        }
+        Input::Delay { by_us, .. } => check_bounds("by_us", by_us, 0, TIME_MAX.0),
+        // The protocol's entry in the catalogue checks damage, when it decodes the input.
+        Input::Crash { .. }
+        | Input::Restart { .. }
+        | Input::Pause { .. }
+        | Input::Resume { .. }
+        | Input::LoseDisk { .. }
+        | Input::Damage { .. }
+        | Input::Members { .. }
+        | Input::Cut { .. }
+        | Input::Heal
+        | Input::CutLink { .. }
+        | Input::HealLink { .. }
+        | Input::Drop { .. }
+        | Input::Duplicate { .. }
+        | Input::Deliver { .. }
+        | Input::Partner { .. }
+        | Input::Ballot { .. }
+        | Input::Hold { .. }
+        | Input::Timers { .. }
+        | Input::Yield { .. }
+        | Input::StepByStep => Ok(()),
     }
 }
 

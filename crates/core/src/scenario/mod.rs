@@ -340,7 +340,7 @@ impl Scenario {
         let members = protocol.members(self)?;
         let exists = |node: &NodeId| node.index() < members;
         self.inputs.retain(|ScheduledInput { input, .. }| {
-            input.decode().required_nodes().iter().all(exists)
+            input.required_nodes().iter().all(exists)
                 && protocol.decode_input(input, members).is_ok()
         });
         self.drop_missing_nodes(members);

@@ -5,7 +5,7 @@ use crate::Error;
 use crate::catalogue::protocol_catalogue::protocol;
 use crate::catalogue::words;
 use faultline_kernel::Time;
-use faultline_sim::{Counting, EventKind, ExtraInput, Progress, Run, ScheduledInput};
+use faultline_sim::{Counting, EventKind, Input, Progress, Run, ScheduledInput};
 use serde_json::Value;
 
 type Inputs = Vec<ScheduledInput<Value>>;
@@ -24,16 +24,16 @@ pub(crate) fn as_planned(run: &Run, inputs: Inputs) -> Inputs {
         let mut plan = |input| planned.push(ScheduledInput { at, after: None, input });
         let steps = after.and_then(|after| steps_before(run, at, after)).or(input.yielded_steps());
         if let Some(steps) = steps.filter(|steps| *steps > reached) {
-            plan(ExtraInput::Yield { steps: steps.saturating_add(added) }.into());
+            plan(Input::Yield { steps: steps.saturating_add(added) });
             reached = steps;
         }
         if after.is_some() && std::mem::take(&mut has_stopped_timers) {
-            plan(ExtraInput::Timers { on: true }.into());
+            plan(Input::Timers { on: true });
             added += 1;
         }
-        match input.extra() {
-            Some(ExtraInput::Yield { .. }) => continue,
-            Some(ExtraInput::Timers { on }) => has_stopped_timers = !on,
+        match input {
+            Input::Yield { .. } => continue,
+            Input::Timers { on } => has_stopped_timers = !on,
             _ => {}
         }
         reached = reached.saturating_add(1);

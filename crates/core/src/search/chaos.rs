@@ -207,7 +207,7 @@ impl FaultGenerator<'_> {
     fn fire(&self, node: NodeId, rng: &mut KeyedRng) -> Option<Input> {
         let count = u32::try_from(self.timers.len()).ok()?;
         let timer = self.timers.get(below(rng, count) as usize)?.id.to_owned();
-        Some(Input::Fire { node, timer, about: None })
+        Some(Input::Fire { node, timer, about: None, skips_wait: false })
     }
 
     /// Two random sides. The intervention names the nodes of one of them.

@@ -3,7 +3,6 @@
 use super::Session;
 use crate::Input;
 use faultline_kernel::{Span, Time};
-use faultline_sim::internal::{Intervention, MessageAction};
 
 /// The time between two moves, so that the timeline and the space-time diagram show their order.
 const MOVE: Span = Span::millis(1);
@@ -20,7 +19,7 @@ impl Session {
     pub fn step_by_step_switch(&self) -> Input {
         match self.branch_run().play.network().holding() {
             true => Input::Hold { on: false },
-            false => Input::STEP_BY_STEP,
+            false => Input::StepByStep,
         }
     }
 
@@ -48,10 +47,7 @@ impl Session {
         let mut moment = MOVE;
         if !self.is_step_by_step() {
             let [input] = inputs else { return None };
-            if !matches!(
-                input.decode(),
-                Intervention::Fire { .. } | Intervention::Message(_, MessageAction::Deliver)
-            ) {
+            if !matches!(input, Input::Fire { .. } | Input::Deliver { .. }) {
                 return None;
             }
             // Timers go on running, and none may run out in this moment.

@@ -1,7 +1,7 @@
 //! The inputs of a run, each with its exact place among the events.
 
 use crate::catalogue::protocol_catalogue::protocol;
-use crate::{Error, ExtraInput, Input, Scenario, ScheduledInput, Time};
+use crate::{Error, Input, Scenario, ScheduledInput, Time};
 use faultline_sim::{EventKind, Progress, Run, World};
 use serde_json::Value;
 
@@ -78,7 +78,7 @@ pub(super) fn replay(scenario: &Scenario, end: Time) -> Result<(Run, Vec<Act>), 
 /// The inputs of a scenario that has these acts.
 pub(super) fn plan<'a>(acts: impl Iterator<Item = &'a Act>) -> Vec<ScheduledInput<Value>> {
     let inputs = |act: &'a Act| {
-        let wait = act.step.map(|steps| Input::from(ExtraInput::Yield { steps }));
+        let wait = act.step.map(|steps| Input::Yield { steps });
         let inputs = wait.into_iter().chain([act.input.clone()]);
         inputs.map(|input| ScheduledInput { at: act.at, after: None, input })
     };

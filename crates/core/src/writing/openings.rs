@@ -7,7 +7,7 @@ use crate::catalogue::protocol_catalogue::{STARTS, protocol};
 use crate::catalogue::words;
 use crate::sources::script::{self, LineKind, Played};
 use crate::sources::{library, link};
-use crate::{Error, ExtraInput, Input, MessageId, Scenario, Time};
+use crate::{Error, Input, MessageId, Scenario, Time};
 use faultline_kernel::{Knob, Unit};
 use faultline_script::{latency_text, percent_text, time_text};
 
@@ -79,7 +79,7 @@ fn cut_plan_short(acts: &mut [Act]) {
     let Some(first) = acts.chunk_by_mut(|one, next| one.at == next.at).next() else { return };
     first.iter_mut().for_each(|act| act.is_pinned = true);
     if first.iter().all(|act| !act.has_effect) {
-        (first[0].input, first[0].has_effect) = (ExtraInput::Timers { on: true }.into(), true);
+        (first[0].input, first[0].has_effect) = (Input::Timers { on: true }, true);
     }
 }
 

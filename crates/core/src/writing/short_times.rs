@@ -96,8 +96,21 @@ fn follows_boot(source: &Source, act: &Act) -> bool {
 /// Whether the acts that end an instant after so many `events` start nothing that takes time.
 fn are_silent(source: &Source, acts: &[Act], events: u32) -> bool {
     let is_silent = |act: &Act| {
-        act.input.extra().is_none()
-            && !matches!(act.input, Input::Clock { .. } | Input::Hold { .. })
+        !matches!(
+            act.input,
+            Input::Clock { .. }
+                | Input::Hold { .. }
+                | Input::Fire { skips_wait: true, .. }
+                | Input::StepByStep
+                | Input::Members { .. }
+                | Input::Damage { .. }
+                | Input::Bandwidth { .. }
+                | Input::Timers { .. }
+                | Input::Partner { .. }
+                | Input::Ballot { .. }
+                | Input::Yield { .. }
+                | Input::Load { .. }
+        )
     };
     let first = acts[0].event;
     acts.iter().all(is_silent)

@@ -4,11 +4,11 @@ use super::stage::Stage;
 use super::{direct, judging};
 use crate::base::wording::{list, list_with};
 use crate::reading::cast::Who;
+use crate::reading::direct::MessageAction;
 use crate::reading::patterns::Filled;
 use crate::reading::statement::{Action, Fault};
 use faultline_kernel::NodeId;
-use faultline_sim::internal::MessageAction;
-use faultline_sim::{Condition as Health, ExtraInput, Input, Party};
+use faultline_sim::{Condition as Health, Input, Party};
 use serde_json::Value;
 
 type Inputs = Result<Vec<Input<Value>>, String>;
@@ -26,7 +26,7 @@ pub(super) fn inputs_of(stage: &mut Stage<'_>, action: &Action) -> Inputs {
                 if !stage.runs_freely {
                     check_health(stage, node, &[Health::Up, Health::Paused])?;
                     let first = ballot.is_none().then(|| stage.ballots.first_of(node)).flatten();
-                    inputs.extend(first.map(|number| ExtraInput::Ballot { node, number }.into()));
+                    inputs.extend(first.map(|number| Input::Ballot { node, number }));
                 }
                 inputs.push(Input::request(node, request.clone()));
             }
@@ -84,7 +84,7 @@ fn ballot_input(stage: &mut Stage<'_>, nodes: &[NodeId], ballot: Option<&str>) -
     let Some(number) = ballot else { return Ok(Vec::new()) };
     let &[node] = nodes else { return Err("a ballot belongs to one proposer".to_owned()) };
     stage.ballots.give(stage.cast, node, number)?;
-    Ok(vec![ExtraInput::Ballot { node, number: number.to_owned() }.into()])
+    Ok(vec![Input::Ballot { node, number: number.to_owned() }])
 }
 
 fn with_leader(stage: &mut Stage<'_>, request: &Filled) -> Result<Value, String> {

@@ -9,7 +9,7 @@ use crate::base::vocabulary::look_up;
 use crate::reading::conditions::Condition;
 use crate::reading::statement::{Action, ActorLine};
 use faultline_kernel::{NodeId, Span, Time};
-use faultline_sim::{ExtraInput, Input};
+use faultline_sim::Input;
 use serde_json::Value;
 
 /// The timer that stands for a node's work on a request.
@@ -73,7 +73,7 @@ pub(super) fn inputs(
             let (partners, mut inputs) = (stage.nodes(&line.partners)?, Vec::new());
             for node in stage.nodes(nodes)? {
                 let others = partners.iter().filter(|partner| **partner != node);
-                inputs.extend(others.map(|&partner| ExtraInput::Partner { node, partner }.into()));
+                inputs.extend(others.map(|&partner| Input::Partner { node, partner }));
             }
             inputs.extend(inputs_of(stage, action)?);
             Ok(inputs)

@@ -5,11 +5,10 @@ use super::selecting::{self, Sending};
 use super::stage::Stage;
 use crate::base::limits::ARRIVAL_MAX;
 use crate::base::wording::list_with;
-use crate::reading::direct::Direct;
+use crate::reading::direct::{Direct, MessageAction};
 use crate::reading::messages::{self, Selection};
 use crate::reading::statement::Action;
 use faultline_kernel::Time;
-use faultline_sim::internal::{Intervention, MessageAction};
 use faultline_sim::{Condition as Health, EventKind, FlightView, Input, Override};
 use serde_json::Value;
 
@@ -32,11 +31,13 @@ pub(super) fn perform(stage: &mut Stage<'_>, action: &Action) -> Inputs {
 }
 
 fn why_idle(input: &Input<Value>) -> &'static str {
-    match input.decode() {
-        Intervention::Message(_, MessageAction::Deliver) => "the link of the message is cut",
-        Intervention::Message(..) => "a message has one duplicate at most",
-        Intervention::Fire { .. } => "the timer is not running for that node",
-        Intervention::Members { .. } => "this protocol has no membership service",
+    match *input {
+        Input::Deliver { .. } => "the link of the message is cut",
+        Input::Drop { .. } | Input::Duplicate { .. } | Input::Delay { .. } => {
+            "a message has one duplicate at most"
+        }
+        Input::Fire { .. } => "the timer is not running for that node",
+        Input::Members { .. } => "this protocol has no membership service",
         _ => "the run is like that already",
     }
 }
@@ -57,7 +58,7 @@ pub(super) fn inputs(stage: &mut Stage<'_>, direct: &Direct) -> Inputs {
             Ok(vec![if skips_wait {
                 stage.world().timeout_input(node, timer, about)
             } else {
-                Input::Fire { node, timer: timer.to_owned(), about }
+                Input::Fire { node, timer: timer.to_owned(), about, skips_wait: false }
             }])
         }
         Direct::Request { ref action, client, timeout } => {

@@ -4,14 +4,12 @@ use super::selecting::{self, Sending};
 use super::stage::Stage;
 use super::{actions, actor_lines, reader_moves};
 use crate::reading::cast::Who;
-use crate::reading::direct::Direct;
+use crate::reading::direct::{Direct, MessageAction};
 use crate::reading::messages::{Fate, FateKind, Selection};
 use crate::reading::statement::{Action, Statement};
 use faultline_kernel::NodeId;
-use faultline_sim::internal::{Intervention, MessageAction};
 use faultline_sim::{FlightView, Input, MessageId, Party};
 use serde_json::Value;
-use std::mem::discriminant;
 
 /// The moves that a line of a solution stands for.
 pub(super) fn gestures(
@@ -71,34 +69,44 @@ fn selected(stage: &Stage<'_>, selection: &Selection) -> Vec<FlightView> {
 /// Whether a move that is about to be made is one of those that a line stands for. The others need
 /// not be possible.
 pub(super) fn stands_for(stage: &mut Stage<'_>, line: &Statement, input: &Input<Value>) -> bool {
-    if let Intervention::Message(message, done) = input.decode() {
+    if let Some(message) = input.message() {
         return on_message(line).is_some_and(|(selection, meant)| {
-            discriminant(&meant) == discriminant(&done)
+            is_of_kind(input, meant)
                 && selected(stage, selection).iter().any(|flight| flight.name == message)
         });
     }
     let Statement::Action(action) = line else { return false };
     let mut has = |all: &[Who], node: NodeId| stage.nodes(all).is_ok_and(|it| it.contains(&node));
-    match (action, input.decode()) {
+    match (action, input) {
         (Action::Fault(nodes, fault), _) => {
             let Some(node) = input.node().filter(|node| has(nodes, *node)) else { return false };
             actions::fault_input(stage, node, *fault).is_ok_and(|meant| meant == *input)
         }
-        (Action::TimeOut { nodes, timer, .. }, Intervention::Fire { node, timer: fired, .. }) => {
-            *timer == fired && has(nodes, node)
+        (Action::TimeOut { nodes, timer, .. }, Input::Fire { node, timer: fired, .. }) => {
+            timer == fired && has(nodes, *node)
         }
         (
             Action::Links { from: one, to: other, is_cut: true, .. },
-            Intervention::CutLink { from, to, .. },
+            &Input::CutLink { from, to, .. },
         )
         | (
             Action::Links { from: one, to: other, is_cut: false, .. },
-            Intervention::HealLink { from, to, .. },
+            &Input::HealLink { from, to, .. },
         ) => has(one, from) && has(other, to) || has(one, to) && has(other, from),
-        (Action::Partition(sides), Intervention::Cut { groups }) => {
+        (Action::Partition(sides), Input::Cut { groups }) => {
             sides.iter().all(|side| is_side(stage, side, groups))
         }
         _ => gestures(stage, line).is_ok_and(|all| all.contains(input)),
+    }
+}
+
+/// Whether an input does this to its message. The length of a delay does not count.
+fn is_of_kind(input: &Input<Value>, action: MessageAction) -> bool {
+    match action {
+        MessageAction::Drop => matches!(input, Input::Drop { .. }),
+        MessageAction::Duplicate => matches!(input, Input::Duplicate { .. }),
+        MessageAction::Deliver => matches!(input, Input::Deliver { .. }),
+        MessageAction::Delay(_) => matches!(input, Input::Delay { .. }),
     }
 }
 

@@ -11,7 +11,7 @@ use crate::reading::direct::Direct;
 use crate::reading::statement::{Action, ActorLine, Statement};
 use crate::reading::timing::Instant;
 use faultline_kernel::{Span, Time};
-use faultline_sim::{EventKind, ExtraInput, Input};
+use faultline_sim::{EventKind, Input};
 use serde_json::Value;
 
 /// How far the `at` lines below let the run be played.
@@ -169,7 +169,7 @@ impl Stage<'_> {
         let (now, mut index) = (self.now, self.run.inputs_done());
         let steps = self.world().steps_at(now);
         if steps > 0 && self.last_input != (now, steps) {
-            self.insert(index, now, ExtraInput::Yield { steps }.into())?;
+            self.insert(index, now, Input::Yield { steps })?;
             index += 1;
         }
         self.insert(index, now, input)?;

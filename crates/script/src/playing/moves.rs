@@ -8,7 +8,7 @@ use crate::reading::cast::Who;
 use crate::reading::messages::Fate;
 use crate::reading::statement::{Action, Statement, StoryLine};
 use faultline_kernel::NodeId;
-use faultline_sim::{ExtraInput, Input};
+use faultline_sim::Input;
 use serde_json::Value;
 
 /// The start of a round.
@@ -95,9 +95,7 @@ impl<'a> Move<'a> {
                         return Err(format!("{name} picks once in a round, and only other nodes"));
                     }
                     pickers.push((node, line));
-                    inputs.extend(
-                        partners.iter().map(|&partner| ExtraInput::Partner { node, partner }),
-                    );
+                    inputs.extend(partners.iter().map(|&partner| Input::Partner { node, partner }));
                 }
                 Ok(())
             };
@@ -112,7 +110,7 @@ impl<'a> Move<'a> {
             return Err(Remark::error(self.line, text));
         }
         let timeouts = pickers.iter().map(|(node, _)| fire(stage, *node, timer));
-        let inputs = inputs.into_iter().map(Input::from).chain(timeouts).collect();
+        let inputs = inputs.into_iter().chain(timeouts).collect();
         Ok(Round { inputs, pickers })
     }
 

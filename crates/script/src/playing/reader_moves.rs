@@ -4,7 +4,6 @@ use super::stage::Stage;
 use crate::base::limits::GESTURES_MAX;
 use crate::reading::statement::Action;
 use faultline_kernel::{Span, Time};
-use faultline_sim::internal::Intervention;
 use faultline_sim::{Input, MessageId};
 use serde_json::Value;
 
@@ -64,8 +63,8 @@ pub(super) fn losses(stage: &Stage<'_>, line: usize) -> Result<(Time, Gestures),
 /// Whether a reader can give this input. Only a script chooses partners and ballots.
 pub(super) fn is_gesture(input: &Input<Value>) -> bool {
     !matches!(
-        input.decode(),
-        Intervention::Choice { .. } | Intervention::Timers { .. } | Intervention::Yield { .. }
+        input,
+        Input::Partner { .. } | Input::Ballot { .. } | Input::Timers { .. } | Input::Yield { .. }
     )
 }
 

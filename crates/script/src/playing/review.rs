@@ -6,8 +6,7 @@ use crate::base::fact::Fact;
 use crate::base::lab::Lab;
 use crate::reading;
 use faultline_kernel::{NodeId, Time};
-use faultline_sim::internal::Intervention;
-use faultline_sim::{EventKind, Run, ScheduledInput};
+use faultline_sim::{EventKind, Input, Run, ScheduledInput};
 use serde_json::Value;
 
 /// What there is to say about a failed attempt.
@@ -45,9 +44,12 @@ pub fn review(
             && stage.step(*at).ok()?
         {}
         matcher.note(stage, input);
-        match input.decode() {
-            Intervention::Crash { node } => crashes.push((node, stage.run.log().len())),
-            Intervention::Message(message, _) => {
+        match *input {
+            Input::Crash { node } => crashes.push((node, stage.run.log().len())),
+            Input::Drop { message }
+            | Input::Duplicate { message }
+            | Input::Deliver { message }
+            | Input::Delay { message, .. } => {
                 let flight = stage.world().flights().find(|flight| flight.name == message);
                 review.messages.extend(flight.map(|flight| (index, flight.sent_by)));
             }

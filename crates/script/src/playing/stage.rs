@@ -13,8 +13,7 @@ use crate::base::report::Remark;
 use crate::reading::cast::{Cast, Who};
 use faultline_kernel::{NodeId, NodeView, Span, Time, Value as Shown};
 use faultline_sim::{
-    Condition, EventKind, ExtraInput, FlightView, Input, MessageId, Progress, Run, ScheduledInput,
-    World,
+    Condition, EventKind, FlightView, Input, MessageId, Progress, Run, ScheduledInput, World,
 };
 use serde_json::Value;
 
@@ -348,7 +347,7 @@ impl<'a> Stage<'a> {
 
 /// The input that lets the timers run, or stops them.
 pub(super) fn timers(on: bool) -> Input<Value> {
-    ExtraInput::Timers { on }.into()
+    Input::Timers { on }
 }
 
 /// The value of the first field with this id.

@@ -11,8 +11,7 @@ use super::words::{self, Words};
 use super::{actions, amounts};
 use crate::base::wording::{is_no, quoted};
 use faultline_kernel::{NodeId, Span, SpanRange, Time};
-use faultline_sim::internal::MessageAction;
-use faultline_sim::{Bandwidth, ClientId, ExtraInput, Input, MessageScope, Override, Party};
+use faultline_sim::{Bandwidth, ClientId, Input, MessageScope, Override, Party};
 use serde_json::Value;
 
 pub(crate) const STEP_BY_STEP: &str = "go step by step";
@@ -33,6 +32,15 @@ pub(crate) const FORMS: &str = "drop KIND from NODE to NODE|delay KIND from NODE
     duplicate KIND from NODE to NODE|loss N%|duplicates N%|latency TIME to TIME|\
     bandwidth N kbit/s, queue N|resize to N nodes|NODE clock runs at N%|go step by step|\
     load every TIME|load every TIME at NODE|load off|hold all messages|let the run go on";
+
+/// What a line does to each of the messages that it selects.
+#[derive(Clone, Copy)]
+pub(crate) enum MessageAction {
+    Drop,
+    Duplicate,
+    Deliver,
+    Delay(Span),
+}
 
 /// An action that needs a time.
 pub(crate) enum Direct {
@@ -92,7 +100,7 @@ fn read_on_messages(cast: &Cast<'_>, mut words: Words<'_>) -> Option<Result<Dire
 
 fn read_input(cast: &Cast<'_>, mut words: Words<'_>) -> Option<Result<Input<Value>, String>> {
     Some(if words.are(STEP_BY_STEP) {
-        Ok(Input::STEP_BY_STEP)
+        Ok(Input::StepByStep)
     } else if words.are(HOLD) || words.are(GO_ON) {
         Ok(Input::Hold { on: words.are(HOLD) })
     } else if words.take("loss") {
@@ -192,13 +200,13 @@ fn read_bandwidth(mut words: Words<'_>) -> Option<Input<Value>> {
         words.take("kbit/s queue").then_some(())?;
         limit = Some(Bandwidth::new(kbps, words.take_number()?.try_into().ok()?));
     }
-    words.finish(ExtraInput::Bandwidth { scope: None, limit }.into()).ok()
+    words.finish(Input::Bandwidth { scope: None, limit }).ok()
 }
 
 /// Reads `every 20ms`, `every 20ms at A` or `off`.
 fn read_load(cast: &Cast<'_>, mut words: Words<'_>) -> Result<Input<Value>, String> {
     if words.are("off") {
-        return Ok(ExtraInput::Load { every: None, node: None }.into());
+        return Ok(Input::Load { every: None, node: None });
     }
     if !words.take("every") {
         return Err("write “load every 20ms”, or “load off”".to_owned());
@@ -206,7 +214,7 @@ fn read_load(cast: &Cast<'_>, mut words: Words<'_>) -> Result<Input<Value>, Stri
     let parts = words.split_at("at");
     let every = Some(cast.span(parts.map_or(words, |(every, _)| every))?);
     let node = parts.map(|(_, node)| one_node(cast, node)).transpose()?;
-    Ok(ExtraInput::Load { every, node }.into())
+    Ok(Input::Load { every, node })
 }
 
 fn read_size(cast: &Cast<'_>, mut words: Words<'_>) -> Result<Input<Value>, String> {
@@ -214,7 +222,7 @@ fn read_size(cast: &Cast<'_>, mut words: Words<'_>) -> Result<Input<Value>, Stri
     let last = cast.nodes().find(|node| Some(u64::from(node.0) + 1) == count);
     let last = last.ok_or_else(|| format!("this run can have 1 to {} nodes", cast.names.len()))?;
     words.take("nodes|node");
-    words.finish(ExtraInput::Members { last }.into())
+    words.finish(Input::Members { last })
 }
 
 fn read_sides_with_clients(cast: &Cast<'_>, words: Words<'_>) -> Option<Vec<Vec<Party>>> {

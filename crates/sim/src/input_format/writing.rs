@@ -2,17 +2,17 @@
 //!
 //! They are set in place. Building the whole struct anew for each kind takes many times the code.
 
-use super::{Flat, InputKind};
+use super::{Flat, InputKind, span_range};
+use crate::bandwidth::Bandwidth;
 use crate::client_state::party_groups;
-use crate::input::ScheduledInput;
-use crate::intervention::{Choice, Intervention, MessageAction, Setting};
+use crate::input::{Input, MessageId, ScheduledInput};
 use crate::network_overrides::{MessageScope, Override};
 use faultline_kernel::{Damage, NodeId, Span, SpanRange, Time};
 
 impl<R: Clone> From<ScheduledInput<R>> for Flat<R> {
     fn from(positioned: ScheduledInput<R>) -> Self {
         let mut flat = Self::bare(positioned.at, positioned.after);
-        flat.set(positioned.input.decode());
+        flat.set(positioned.input);
         flat
     }
 }
@@ -50,105 +50,109 @@ impl<R: Clone> Flat<R> {
         }
     }
 
-    fn set(&mut self, intervention: Intervention<'_, R>) {
-        match intervention {
-            Intervention::Crash { node } => self.set_node(InputKind::Crash, node),
-            Intervention::CrashSome { ppm } => self.set_ppm(InputKind::CrashSome, Some(ppm)),
-            Intervention::Restart { node } => self.set_node(InputKind::Restart, node),
-            Intervention::Pause { node } => self.set_node(InputKind::Pause, node),
-            Intervention::Resume { node } => self.set_node(InputKind::Resume, node),
-            Intervention::LoseDisk { node } => self.set_node(InputKind::LoseDisk, node),
-            Intervention::Damage { node, damage: Damage { field, about, value, .. } } => {
+    fn set(&mut self, input: Input<R>) {
+        match input {
+            Input::Crash { node } => self.set_node(InputKind::Crash, node),
+            Input::CrashSome { ppm } => self.set_ppm(InputKind::CrashSome, Some(ppm)),
+            Input::Restart { node } => self.set_node(InputKind::Restart, node),
+            Input::Pause { node } => self.set_node(InputKind::Pause, node),
+            Input::Resume { node } => self.set_node(InputKind::Resume, node),
+            Input::LoseDisk { node } => self.set_node(InputKind::LoseDisk, node),
+            Input::Damage { node, damage: Damage { field, about, value } } => {
                 self.set_node(InputKind::Damage, node);
                 (self.field, self.about, self.value) = (Some(field), about, Some(value));
             }
-            Intervention::Clock { node, rate_ppm } => {
+            Input::Clock { node, rate_ppm } => {
                 self.set_node(InputKind::Clock, node);
                 self.rate_ppm = Some(rate_ppm);
             }
-            Intervention::Fire { node, timer, about, skips_wait } => {
+            Input::Fire { node, timer, about, skips_wait } => {
                 self.set_node(if skips_wait { InputKind::TimeOut } else { InputKind::Fire }, node);
-                (self.timer, self.about) = (Some(timer.to_owned()), about);
+                (self.timer, self.about) = (Some(timer), about);
             }
-            Intervention::Request { node, request, client, timeout } => {
+            Input::Request { node, request, client, timeout } => {
                 self.set_node(InputKind::Request, node);
-                (self.request, self.client, self.timeout_us) = (request.cloned(), client, timeout);
+                (self.request, self.client, self.timeout_us) = (request, client, timeout);
             }
-            Intervention::Members { last } => self.set_node(InputKind::Members, last),
-            Intervention::Cut { groups } => {
-                (self.act, self.groups) = (InputKind::Cut, Some(groups.to_vec()));
-            }
-            Intervention::Heal => self.act = InputKind::Heal,
-            Intervention::CutLink { from, to, both } => {
+            Input::Members { last } => self.set_node(InputKind::Members, last),
+            Input::Cut { groups } => (self.act, self.groups) = (InputKind::Cut, Some(groups)),
+            Input::Heal => self.act = InputKind::Heal,
+            Input::CutLink { from, to, both } => {
                 self.act = InputKind::CutLink;
                 self.set_scope(MessageScope::Link { from, to, both });
             }
-            Intervention::HealLink { from, to, both } => {
+            Input::HealLink { from, to, both } => {
                 self.act = InputKind::HealLink;
                 self.set_scope(MessageScope::Link { from, to, both });
             }
-            Intervention::Setting(setting) => self.set_setting(setting),
-            Intervention::Bandwidth { scope, limit } => {
-                (self.act, self.on) = (InputKind::Bandwidth, limit.is_none().then_some(false));
-                (self.kbps, self.queue) = limit.map(|limit| (limit.kbps, limit.queue)).unzip();
-                if let Some(scope) = scope {
-                    self.set_scope(scope);
-                }
+            Input::Loss { ppm } => self.set_ppm(InputKind::Loss, Some(ppm)),
+            Input::Duplication { ppm } => self.set_ppm(InputKind::Duplication, Some(ppm)),
+            Input::Latency { min_us, max_us } => {
+                self.set_range(InputKind::Latency, Some(span_range((min_us, max_us))))
             }
-            Intervention::Message(message, action) => {
-                self.message = Some(message);
-                (self.act, self.by_us) = match action {
-                    MessageAction::Drop => (InputKind::Drop, None),
-                    MessageAction::Duplicate => (InputKind::Duplicate, None),
-                    MessageAction::Deliver => (InputKind::Deliver, None),
-                    MessageAction::Delay(Span(by_us)) => (InputKind::Delay, Some(by_us)),
-                };
+            Input::Disk { min_us, max_us } => {
+                self.set_range(InputKind::Disk, Some(span_range((min_us, max_us))))
             }
-            Intervention::Hold { on } => (self.act, self.on) = (InputKind::Hold, Some(on)),
-            Intervention::StepByStep => self.act = InputKind::StepByStep,
-            Intervention::Timers { on } => (self.act, self.on) = (InputKind::Timers, Some(on)),
-            Intervention::Yield { steps } => {
-                (self.act, self.steps) = (InputKind::Yield, Some(steps));
+            Input::Override(part) => self.set_override(part),
+            Input::Load { every, node } => self.set_load(every, node),
+            Input::Bandwidth { scope, limit } => self.set_bandwidth(scope, limit),
+            Input::Drop { message } => self.set_message(InputKind::Drop, message),
+            Input::Duplicate { message } => self.set_message(InputKind::Duplicate, message),
+            Input::Deliver { message } => self.set_message(InputKind::Deliver, message),
+            Input::Delay { message, by_us } => {
+                self.set_message(InputKind::Delay, message);
+                self.by_us = Some(by_us);
             }
-            Intervention::Choice { node, choice: Choice::Partner(partner) } => {
+            Input::Hold { on } => (self.act, self.on) = (InputKind::Hold, Some(on)),
+            Input::StepByStep => self.act = InputKind::StepByStep,
+            Input::Timers { on } => (self.act, self.on) = (InputKind::Timers, Some(on)),
+            Input::Yield { steps } => (self.act, self.steps) = (InputKind::Yield, Some(steps)),
+            Input::Partner { node, partner } => {
                 self.set_node(InputKind::Partner, node);
                 self.about = Some(partner);
             }
-            Intervention::Choice { node, choice: Choice::Ballot(number) } => {
+            Input::Ballot { node, number } => {
                 self.set_node(InputKind::Ballot, node);
                 self.value = Some(number);
             }
         }
     }
 
-    fn set_setting(&mut self, setting: Setting<'_>) {
-        match setting {
-            Setting::Loss { ppm } => self.set_ppm(InputKind::Loss, Some(ppm)),
-            Setting::Duplication { ppm } => self.set_ppm(InputKind::Duplication, Some(ppm)),
-            Setting::Latency(range) => self.set_range(InputKind::Latency, Some(range)),
-            Setting::Disk(range) => self.set_range(InputKind::Disk, Some(range)),
-            Setting::Load { every, node } => {
-                (self.act, self.on) = (InputKind::Load, every.is_none().then_some(false));
-                (self.every_us, self.node) = (every, node);
+    fn set_message(&mut self, act: InputKind, message: MessageId) {
+        (self.act, self.message) = (act, Some(message));
+    }
+
+    fn set_load(&mut self, every: Option<Span>, node: Option<NodeId>) {
+        (self.act, self.on) = (InputKind::Load, every.is_none().then_some(false));
+        (self.every_us, self.node) = (every, node);
+    }
+
+    fn set_bandwidth(&mut self, scope: Option<MessageScope>, limit: Option<Bandwidth>) {
+        (self.act, self.on) = (InputKind::Bandwidth, limit.is_none().then_some(false));
+        (self.kbps, self.queue) = limit.map(|limit| (limit.kbps, limit.queue)).unzip();
+        if let Some(scope) = scope {
+            self.set_scope(scope);
+        }
+    }
+
+    fn set_override(&mut self, part: Override) {
+        match part {
+            Override::Latency(scope, range) => {
+                self.set_range(InputKind::Latency, range);
+                self.set_scope(scope);
             }
-            Setting::Override(part) => match part.clone() {
-                Override::Latency(scope, range) => {
-                    self.set_range(InputKind::Latency, range);
-                    self.set_scope(scope);
-                }
-                Override::Loss(scope, ppm) => {
-                    self.set_ppm(InputKind::Loss, ppm);
-                    self.set_scope(scope);
-                }
-                Override::Duplication(scope, ppm) => {
-                    self.set_ppm(InputKind::Duplication, ppm);
-                    self.set_scope(scope);
-                }
-                Override::Disk(node, range) => {
-                    self.set_range(InputKind::Disk, range);
-                    self.node = Some(node);
-                }
-            },
+            Override::Loss(scope, ppm) => {
+                self.set_ppm(InputKind::Loss, ppm);
+                self.set_scope(scope);
+            }
+            Override::Duplication(scope, ppm) => {
+                self.set_ppm(InputKind::Duplication, ppm);
+                self.set_scope(scope);
+            }
+            Override::Disk(node, range) => {
+                self.set_range(InputKind::Disk, range);
+                self.node = Some(node);
+            }
         }
     }
 

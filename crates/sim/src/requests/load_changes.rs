@@ -11,7 +11,7 @@ const PATIENT: Workload =
     Workload { timeout: Span::seconds(60), ..Workload::new(Span::ZERO, Time::ZERO, 0) };
 
 impl World {
-    /// Carries out [`crate::ExtraInput::Load`]. Requests that were made already stay open.
+    /// Carries out [`crate::Input::Load`]. Requests that were made already stay open.
     #[cold]
     pub(crate) fn change_load(&mut self, every: Option<Span>, node: Option<NodeId>) {
         let state = &mut self.state;

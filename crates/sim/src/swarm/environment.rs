@@ -6,7 +6,6 @@ use super::node_bits::{BitSet, PackedInts, bits_needed};
 use super::{InputHandler, MemoryUse};
 use crate::dyn_protocol::ErasedValue;
 use crate::input::{Input, ScheduledInput, is_in_crash_share};
-use crate::intervention::Intervention;
 use crate::network::{FateKeys, Network, NetworkConfig};
 use crate::recipe::{Recipe, SimConfig};
 use faultline_kernel::{
@@ -303,11 +302,9 @@ impl<P: Protocol> SwarmEnvironment<P> {
 /// Applies an input. The engine does what depends on the time model.
 pub(super) fn apply_input<P: Protocol>(engine: &mut impl InputHandler<P>, due_input: &DueInput) {
     let condition = |engine: &mut _, node| InputHandler::<P>::state(engine).condition(node);
-    match due_input.input.decode() {
-        Intervention::Crash { node } if condition(engine, node) != Condition::Down => {
-            engine.crash(node)
-        }
-        Intervention::CrashSome { ppm } => {
+    match due_input.input {
+        Input::Crash { node } if condition(engine, node) != Condition::Down => engine.crash(node),
+        Input::CrashSome { ppm } => {
             let (seed, now) = (engine.state().seed, engine.state().now);
             for node in due_input.nodes.clone().map(NodeId) {
                 if condition(engine, node) != Condition::Down
@@ -317,28 +314,28 @@ pub(super) fn apply_input<P: Protocol>(engine: &mut impl InputHandler<P>, due_in
                 }
             }
         }
-        Intervention::Restart { node } if condition(engine, node) == Condition::Down => {
+        Input::Restart { node } if condition(engine, node) == Condition::Down => {
             engine.restart(node)
         }
-        Intervention::LoseDisk { node } if condition(engine, node) == Condition::Down => {
+        Input::LoseDisk { node } if condition(engine, node) == Condition::Down => {
             engine.state().disks[node.index()] = P::Disk::default();
         }
-        Intervention::Pause { node } if condition(engine, node) == Condition::Up => {
+        Input::Pause { node } if condition(engine, node) == Condition::Up => {
             engine.state().mark_paused(node)
         }
-        Intervention::Resume { node } if condition(engine, node) == Condition::Paused => {
+        Input::Resume { node } if condition(engine, node) == Condition::Paused => {
             engine.state().mark_resumed(node);
             engine.resume(node);
         }
-        Intervention::Clock { node, rate_ppm } => engine.set_rate(node, rate_ppm),
-        Intervention::Request { node, request, .. } => {
-            let (id, request) = engine.state().next_request(request);
+        Input::Clock { node, rate_ppm } => engine.set_rate(node, rate_ppm),
+        Input::Request { node, ref request, .. } => {
+            let (id, request) = engine.state().next_request(request.as_ref());
             engine.handle_request(node, id, request);
         }
         // The others change the network, or do nothing in this state.
-        other => {
+        ref other => {
             let state = engine.state();
-            state.network.apply_input(&other, state.count as usize);
+            state.network.apply_input(other, state.count as usize);
             state.loss = state.network.config.loss();
             state.perfect = state.network.is_perfect();
             state.fully_connected = state.network.is_connected();

@@ -56,8 +56,8 @@ pub use counts::{KINDS_MAX, ROLES_MAX, SLICES_MAX, SliceCounts};
 
 use crate::client_state::names_clients;
 use crate::dyn_protocol::ErasedValue;
+use crate::input::Input;
 use crate::input::ScheduledInput;
-use crate::intervention::Intervention;
 use crate::recipe::Recipe;
 use cycles::Cycles;
 use environment::SwarmEnvironment;
@@ -319,42 +319,49 @@ pub fn check_inputs<R>(inputs: &[ScheduledInput<R>]) -> Result<(), &'static str>
         if after.is_some() {
             return Err("a swarm numbers no events: an input needs a time");
         }
-        match input.decode() {
-            Intervention::Bandwidth { .. } => {
+        match *input {
+            Input::Bandwidth { .. } => {
                 return Err("the links of a swarm have no bandwidth limit");
             }
-            Intervention::Damage { .. }
-            | Intervention::Setting(crate::intervention::Setting::Load { .. })
-            | Intervention::Members { .. }
-            | Intervention::Timers { .. }
-            | Intervention::Yield { .. }
-            | Intervention::Choice { .. }
-            | Intervention::StepByStep => return Err("a swarm does not support this input"),
-            Intervention::Message(..) | Intervention::Hold { .. } => {
+            Input::Damage { .. }
+            | Input::Load { .. }
+            | Input::Members { .. }
+            | Input::Timers { .. }
+            | Input::Yield { .. }
+            | Input::Partner { .. }
+            | Input::Ballot { .. }
+            | Input::StepByStep => return Err("a swarm does not support this input"),
+            Input::Drop { .. }
+            | Input::Duplicate { .. }
+            | Input::Deliver { .. }
+            | Input::Delay { .. }
+            | Input::Hold { .. } => {
                 return Err("a swarm cannot name single messages");
             }
-            Intervention::Fire { .. } => return Err("a swarm cannot fire single timers"),
-            Intervention::Request { client, timeout, .. }
-                if client.is_some() || timeout.is_some() =>
-            {
+            Input::Fire { .. } => return Err("a swarm cannot fire single timers"),
+            Input::Request { client, timeout, .. } if client.is_some() || timeout.is_some() => {
                 return Err("in a swarm clients have neither names nor time-outs");
             }
-            Intervention::Cut { groups } if names_clients(groups) => {
+            Input::Cut { ref groups } if names_clients(groups) => {
                 return Err("in a swarm a partition is between nodes: clients have no names");
             }
-            Intervention::Crash { .. }
-            | Intervention::CrashSome { .. }
-            | Intervention::Restart { .. }
-            | Intervention::Pause { .. }
-            | Intervention::Resume { .. }
-            | Intervention::LoseDisk { .. }
-            | Intervention::Clock { .. }
-            | Intervention::Request { .. }
-            | Intervention::Cut { .. }
-            | Intervention::Heal
-            | Intervention::CutLink { .. }
-            | Intervention::HealLink { .. }
-            | Intervention::Setting(_) => {}
+            Input::Crash { .. }
+            | Input::CrashSome { .. }
+            | Input::Restart { .. }
+            | Input::Pause { .. }
+            | Input::Resume { .. }
+            | Input::LoseDisk { .. }
+            | Input::Clock { .. }
+            | Input::Request { .. }
+            | Input::Cut { .. }
+            | Input::Heal
+            | Input::CutLink { .. }
+            | Input::HealLink { .. }
+            | Input::Loss { .. }
+            | Input::Duplication { .. }
+            | Input::Latency { .. }
+            | Input::Disk { .. }
+            | Input::Override(_) => {}
         }
     }
     Ok(())

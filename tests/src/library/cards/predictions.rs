@@ -103,7 +103,7 @@ fn step_by_step_a_card_predicts_what_delivering_the_message_does() {
         scenario.inputs.retain(|input| input.at <= time);
         let mut session = open(&scenario);
         apply(&mut session, Command::RunTo(time));
-        apply(&mut session, Command::Intervene(Input::STEP_BY_STEP));
+        apply(&mut session, Command::Intervene(Input::StepByStep));
         for moves in 0..MOMENTS {
             let can_arrive = |message: &MessageId| {
                 session.simulated_condition(message.to) == Condition::Up

@@ -50,7 +50,7 @@ fn a_message_to_a_crashed_node_is_lost_or_cannot_be_delivered() {
         text(&session, message),
         "This message will be lost. B will be down when it arrives."
     );
-    intervene(&mut session, Input::STEP_BY_STEP);
+    intervene(&mut session, Input::StepByStep);
     assert!(text(&session, message).starts_with("B cannot receive it now. B is down"));
     intervene(&mut session, Input::Drop { message });
     assert!(text(&session, message).starts_with("This message was lost. It was dropped"));
@@ -207,7 +207,7 @@ fn a_message_that_changes_nothing_is_said_to_be_ignored() {
     intervene(&mut session, Input::request(NodeId(0), None));
     let message = next_message(&mut session, "acknowledge");
     let copy = MessageId { copy: true, ..message };
-    intervene(&mut session, Input::STEP_BY_STEP);
+    intervene(&mut session, Input::StepByStep);
     intervene(&mut session, Input::Duplicate { message });
     assert!(text(&session, copy).contains("will take note"), "{}", text(&session, copy));
     intervene(&mut session, Input::Deliver { message });

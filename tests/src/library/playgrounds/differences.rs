@@ -83,7 +83,8 @@ fn a_partition_hits_the_leader_only_on_its_smaller_side() {
     let side = |nodes: &[u32]| nodes.iter().map(|node| Party::Node(NodeId(*node))).collect();
     let first = playground("raft", &[Input::Cut { groups: vec![side(&[0, 2, 3, 4]), side(&[1])] }]);
     let mut other = first.clone();
-    other.inputs[0].input = Input::Fire { node: NodeId(1), timer: "election".into(), about: None };
+    other.inputs[0].input =
+        Input::Fire { node: NodeId(1), timer: "election".into(), about: None, skips_wait: false };
     let found = compare(&first, &other);
     assert_eq!((found.hitting_leader.len(), found.missing_leader.len()), (1, 0), "{found:?}");
 }

@@ -213,7 +213,7 @@ fn joining_and_leaving_are_told_and_spare_servers_are_not() {
 #[test]
 fn every_move_is_explained_until_a_proposer_adopts_its_rivals_value() {
     let mut reader = Reader::of("paxos");
-    reader.wait(1).reads("Nothing has been proposed").act(Input::STEP_BY_STEP).press("blue");
+    reader.wait(1).reads("Nothing has been proposed").act(Input::StepByStep).press("blue");
     reader.deliver(3).reads("Acceptor 1 promises to accept nothing below ballot 1");
     reader.deliver(1).reads("Proposer A receives Promise");
     reader.deliver(4).deliver(1).reads("Proposer A proposes blue.");
@@ -305,7 +305,7 @@ fn a_client_whose_write_was_deleted_is_told_why_no_answer_comes() {
 #[test]
 fn a_promise_that_comes_after_the_quorum_is_not_given_as_the_reason_for_an_adoption() {
     let mut reader = Reader::of("paxos");
-    reader.wait(1).act(Input::STEP_BY_STEP).press("blue");
+    reader.wait(1).act(Input::StepByStep).press("blue");
     reader.deliver(3).deliver(4).deliver(1).deliver(1).deliver(3).press("green");
     reader.deliver(3).deliver(4).deliver(5);
     while let Some(oldest) = playground::inboxes_of(&reader.session).swap_remove(1).messages.first()

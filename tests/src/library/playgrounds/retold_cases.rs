@@ -82,7 +82,7 @@ fn two_proposals_and_a_crash_are_whole_in_every_form() {
 #[test]
 fn moves_by_hand_are_told_as_deliveries() {
     let mut session = open(&sandbox("paxos"));
-    act(&mut session, Input::STEP_BY_STEP, 0);
+    act(&mut session, Input::StepByStep, 0);
     for proposer in [0, 1] {
         ask(&mut session, proposer, 0);
         let next = |session: &Session| {

@@ -57,10 +57,7 @@ fn has_lines_since(reader: &Reader, since: Time) -> Result<(), String> {
         }
         Input::Override(part) => !matches!(part, faultline_sim::Override::Disk(..)),
         Input::CrashSome { .. } => true,
-        _ => matches!(
-            input.extra(),
-            Some(faultline_lab::ExtraInput::Bandwidth { scope: Some(_), .. })
-        ),
+        _ => matches!(input, Input::Bandwidth { scope: Some(_), .. }),
     };
     let last_ones = hidden.chunk_by(|one, next| one.0 == next.0).filter_map(<[_]>::last);
     match last_ones.into_iter().find(|(_, input)| !is_rare(input)) {

@@ -119,7 +119,12 @@ impl Driver {
                 self.apply(Input::request(leader, Some(Rc::new(request))));
             }
             (Move::Hurry, None) | (Move::Timeout, _) => {
-                self.apply(Input::Fire { node: anyone, timer: P::TIMER.into(), about: None });
+                self.apply(Input::Fire {
+                    node: anyone,
+                    timer: P::TIMER.into(),
+                    about: None,
+                    skips_wait: false,
+                });
             }
             (Move::Crash, _) => self.crash(victim),
             (Move::CrashAndRestart, _) => {

@@ -2,8 +2,7 @@
 
 use faultline_kernel::{NodeId, Time, Value};
 use faultline_lab::{HeadlessRun, Scenario};
-use faultline_sim::internal::Intervention;
-use faultline_sim::{EventKind, Party, Record, is_in_crash_share};
+use faultline_sim::{EventKind, Input, Party, Record, is_in_crash_share};
 use std::collections::BTreeSet;
 
 /// An event with all that the log says about it.
@@ -17,7 +16,7 @@ pub(super) struct Event<'a> {
     /// Whether it is an answer with what the client wanted.
     pub(super) serves: bool,
     /// Set if it is an intervention that had an effect.
-    pub(super) input: Option<Intervention<'a, serde_json::Value>>,
+    pub(super) input: Option<&'a Input<serde_json::Value>>,
 }
 
 impl Event<'_> {
@@ -61,7 +60,7 @@ impl<'a> Run<'a> {
                 arguments: log.note(record).map(|note| note.args).unwrap_or_default(),
                 serves: kind == EventKind::Answer && about.answers[subkind].done,
                 input: (kind == EventKind::Input)
-                    .then(|| scenario.inputs[record.other as usize].input.decode()),
+                    .then(|| &scenario.inputs[record.other as usize].input),
             }
         };
         let classes = run.members().iter().map(|member| member.class).collect();
@@ -108,19 +107,19 @@ impl Faults {
             [(from.0, to.0), (to.0, from.0)].into_iter().take(1 + usize::from(both))
         };
         match event.input {
-            Some(Intervention::Crash { node }) => self.started.retain(|it| *it != node.0),
-            Some(Intervention::CrashSome { ppm }) => {
+            Some(&Input::Crash { node }) => self.started.retain(|it| *it != node.0),
+            Some(&Input::CrashSome { ppm }) => {
                 let time = event.record.time;
                 self.started.retain(|node| !is_in_crash_share(seed, time, NodeId(*node), ppm));
             }
-            Some(Intervention::Pause { node }) => self.paused.extend([node.0]),
-            Some(Intervention::Resume { node }) => self.paused.retain(|it| *it != node.0),
-            Some(Intervention::Cut { groups }) => self.sides = groups.to_vec(),
-            Some(Intervention::Heal) => (self.sides, self.cut_links) = Default::default(),
-            Some(Intervention::CutLink { from, to, both }) => {
+            Some(&Input::Pause { node }) => self.paused.extend([node.0]),
+            Some(&Input::Resume { node }) => self.paused.retain(|it| *it != node.0),
+            Some(Input::Cut { groups }) => self.sides.clone_from(groups),
+            Some(Input::Heal) => (self.sides, self.cut_links) = Default::default(),
+            Some(&Input::CutLink { from, to, both }) => {
                 self.cut_links.extend(links(from, to, both));
             }
-            Some(Intervention::HealLink { from, to, both }) => {
+            Some(&Input::HealLink { from, to, both }) => {
                 self.cut_links.retain(|link| links(from, to, both).all(|healed| healed != *link));
             }
             _ => {}

@@ -2,8 +2,7 @@
 
 use super::events::{Faults, Run};
 use super::mean;
-use faultline_sim::EventKind;
-use faultline_sim::internal::Intervention;
+use faultline_sim::{EventKind, Input};
 use std::collections::BTreeSet;
 
 /// The listed sites after an instant.
@@ -40,8 +39,8 @@ impl<'a> Spreading<'a> {
                 (EventKind::Send, _) => sent += 1,
                 (EventKind::Saved, _) => on_disk.extend([site]),
                 (EventKind::Boot, _) => in_memory.extend(on_disk.get(&site).copied()),
-                (_, Some(Intervention::LoseDisk { node })) => on_disk.retain(|it| *it != node.0),
-                (_, Some(Intervention::Members { last })) => listed = (last.0 + 1).max(2),
+                (_, Some(Input::LoseDisk { node })) => on_disk.retain(|it| *it != node.0),
+                (_, Some(Input::Members { last })) => listed = (last.0 + 1).max(2),
                 _ if event.is(EventKind::Note, &["begins", "hears"]) => in_memory.extend([site]),
                 _ => {}
             }

@@ -4,7 +4,7 @@ use crate::support::chaos_scenarios::{self, FAULTS_END, UNTIL};
 use faultline_kernel::{KeyedRng, NodeId, RngPurpose, Span, Time};
 use faultline_lab::chaos::{ALL_FAULTS, LONG_PARTITIONS, RAPID_FAULTS, RandomClients, chaos_with};
 use faultline_lab::{Input, Scenario, ScheduledInput};
-use faultline_sim::{ExtraInput, Override, Workload};
+use faultline_sim::{Override, Workload};
 
 /// The run of a protocol under a seed, and its end, which is often in the middle of a fault.
 pub(super) fn random_run(protocol: &str, seed: u64) -> (Scenario, Time) {
@@ -78,7 +78,7 @@ fn rumour(seed: u64, rng: &mut KeyedRng) -> Scenario {
                 (at + 1_000, Input::LoseDisk { node }),
                 (at + 50_000, Input::Restart { node }),
             ]),
-            _ => inputs.push((at, ExtraInput::Members { last: node }.into())),
+            _ => inputs.push((at, Input::Members { last: node })),
         }
     }
     let scheduled = |(at, input)| ScheduledInput { at: Time(at), after: None, input };

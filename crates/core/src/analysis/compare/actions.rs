@@ -14,7 +14,6 @@ use crate::run::input_sentences::input_text;
 use crate::settings::Setting;
 use crate::sources::script;
 use crate::{Error, HeadlessRun, Input, NodeId, RoleShape, Scenario, Session, Time};
-use faultline_sim::internal::Intervention;
 use faultline_sim::{MessageScope, Override, Progress, ScheduledInput};
 use serde_json::Value;
 
@@ -272,7 +271,7 @@ fn sets_distance(input: &Input) -> bool {
 }
 
 fn is_about_messages(input: &Input) -> bool {
-    matches!(input.decode(), Intervention::Message(..))
+    input.message().is_some()
 }
 
 fn aims_at_centre(Scenario { inputs, network, .. }: &Scenario) -> bool {

@@ -13,7 +13,6 @@ use crate::settings::NetworkSetting::{
 use crate::settings::{Setting, SettingRow, SettingScope, SettingUnit};
 use crate::{Error, Input, Scenario, Session, Span};
 use faultline_sim::Override;
-use faultline_sim::internal::Intervention;
 
 /// How many values of a number are tried, unless it has hardly more.
 const VALUES: usize = 7;
@@ -106,12 +105,10 @@ impl Variable {
                 Some(u64::from(*ppm).div_ceil(10_000))
             }
             (LATENCY, Input::Latency { max_us, .. }) => Some(max_us.div_ceil(1_000)),
-            _ => match input.decode() {
-                Intervention::Members { last } if self.control.as_ref()?.is_size() => {
-                    Some(u64::from(last.0) + 1)
-                }
-                _ => None,
-            },
+            (_, Input::Members { last }) if self.control.as_ref()?.is_size() => {
+                Some(u64::from(last.0) + 1)
+            }
+            _ => None,
         }
     }
 

@@ -2,8 +2,7 @@
 
 use super::{MetricEvaluator, real};
 use faultline_kernel::{NodeId, Time, Value};
-use faultline_sim::internal::Intervention;
-use faultline_sim::{EventKind, LossReason, Record, is_in_crash_share};
+use faultline_sim::{EventKind, Input, LossReason, Record, is_in_crash_share};
 use std::collections::BTreeMap;
 
 impl MetricEvaluator<'_> {
@@ -61,9 +60,9 @@ impl MetricEvaluator<'_> {
     pub(super) fn crashed_by(&self, record: &Record) -> Vec<NodeId> {
         let index = (record.kind() == EventKind::Input).then_some(record.other);
         let input = index.and_then(|index| self.recording.play.input(index));
-        match input.as_ref().map(|input| input.decode()) {
-            Some(Intervention::Crash { node }) => vec![node],
-            Some(Intervention::CrashSome { ppm }) => {
+        match input {
+            Some(Input::Crash { node }) => vec![node],
+            Some(Input::CrashSome { ppm }) => {
                 let nodes = (0..).map(NodeId).take(self.recording.members().len());
                 let seed = self.scenario.seed;
                 nodes.filter(|node| is_in_crash_share(seed, record.time, *node, ppm)).collect()

@@ -3,8 +3,7 @@
 use super::{Measure, MeasuredRun, MetricEvaluator, count};
 use crate::base::spread_metrics::{Reach, SpreadMetric};
 use faultline_kernel::{MetricDefinition, NodeId, Spread, Time, Value};
-use faultline_sim::internal::Intervention;
-use faultline_sim::{Condition, EventKind, Record};
+use faultline_sim::{Condition, EventKind, Input, Record};
 use std::collections::BTreeMap;
 
 #[derive(Clone, Copy, PartialEq)]
@@ -92,7 +91,7 @@ impl MetricEvaluator<'_> {
     pub(super) fn round_clock(&self, knob: &str) -> impl Fn(Time) -> Time + use<> {
         let mut inputs = self.scenario.inputs.iter();
         let mut rounds = Vec::new();
-        if inputs.any(|it| matches!(it.input.decode(), Intervention::Timers { on: false })) {
+        if inputs.any(|it| matches!(it.input, Input::Timers { on: false })) {
             rounds = self.recording.play.rounds(knob.trim_end_matches("_ms"), u32::MAX);
         }
         let is_scripted = rounds.iter().any(|round| round.is_forced);

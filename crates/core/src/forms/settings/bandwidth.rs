@@ -2,7 +2,7 @@
 
 use super::SettingScope;
 use crate::{Input, Session};
-use faultline_sim::{Bandwidth, ExtraInput, MessageScope};
+use faultline_sim::{Bandwidth, MessageScope};
 
 /// The limits that have been set for exactly this part of the network, at this moment.
 #[must_use]
@@ -13,7 +13,7 @@ pub fn bandwidth(session: &Session, part: SettingScope) -> Option<Bandwidth> {
 /// The input that sets them, or with `None` removes them.
 #[must_use]
 pub fn bandwidth_input(session: &Session, part: SettingScope, limit: Option<Bandwidth>) -> Input {
-    ExtraInput::Bandwidth { scope: message_scope(session, part), limit }.into()
+    Input::Bandwidth { scope: message_scope(session, part), limit }
 }
 
 fn message_scope(session: &Session, part: SettingScope) -> Option<MessageScope> {

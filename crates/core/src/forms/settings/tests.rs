@@ -43,7 +43,10 @@ fn a_run_made_by_hand_is_made_again_under_another_setting() {
         session.apply(Command::Intervene(input)).expect("it is possible");
     };
     act(&mut session, Input::Hold { on: true });
-    act(&mut session, Input::Fire { node: NodeId(1), timer: "election".into(), about: None });
+    act(
+        &mut session,
+        Input::Fire { node: NodeId(1), timer: "election".into(), about: None, skips_wait: false },
+    );
     for _ in 0..6 {
         let scene = session.scene();
         let message = scene.messages.first().expect("votes are asked for and given").name;

@@ -7,7 +7,7 @@ use super::traffic::Message;
 use crate::picture::Colour;
 use faultline_kernel::ExchangeRole;
 use faultline_picture::sequence::{self, Arrow, End, EventKind, Sequence};
-use faultline_sim::internal::Reception;
+use faultline_sim::Reception;
 
 /// The colours that tell a few senders apart, where messages have none of their own.
 const SENDER_COLOURS: [Colour; 4] =

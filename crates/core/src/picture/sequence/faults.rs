@@ -6,8 +6,7 @@ use crate::catalogue::words;
 use crate::picture::Colour;
 use faultline_kernel::NodeId;
 use faultline_picture::sequence::{self, Sequence, Tag, TagLook};
-use faultline_sim::internal::Intervention;
-use faultline_sim::{Condition, EventKind, Party};
+use faultline_sim::{Condition, EventKind, Input, Party};
 use std::ops::{Range, RangeInclusive};
 
 /// How many faults are drawn: the latest ones.
@@ -78,36 +77,45 @@ pub(super) fn is_change(past: &Past<'_>, event: u32) -> bool {
 /// If the input in this event ends faults: whose, and the fault that begins there instead.
 fn change(past: &Past<'_>, event: u32) -> Option<(Scope, Option<FaultKind>)> {
     let scheduled = past.play.run.inputs().get(past.record(event).other as usize)?;
-    Some(match scheduled.input.decode() {
-        Intervention::Crash { node } => (Scope::Node(node), Some(FaultKind::Crash(node))),
-        Intervention::Pause { node } => (Scope::Node(node), Some(FaultKind::Pause(node))),
-        Intervention::Restart { node } | Intervention::Resume { node } => (Scope::Node(node), None),
-        Intervention::Damage { node, .. } if past.play.has_restarted_node(event) => {
+    Some(match scheduled.input {
+        Input::Crash { node } => (Scope::Node(node), Some(FaultKind::Crash(node))),
+        Input::Pause { node } => (Scope::Node(node), Some(FaultKind::Pause(node))),
+        Input::Restart { node } | Input::Resume { node } => (Scope::Node(node), None),
+        Input::Damage { node, .. } if past.play.has_restarted_node(event) => {
             (Scope::Node(node), None)
         }
-        Intervention::Cut { groups } => {
+        Input::Cut { ref groups } => {
             (Scope::Partition, Some(FaultKind::Partition(groups.to_vec())))
         }
-        Intervention::CutLink { from, to, both } => {
+        Input::CutLink { from, to, both } => {
             (Scope::Link([from, to], both), Some(FaultKind::Cut([from, to], both)))
         }
-        Intervention::HealLink { from, to, both } => (Scope::Link([from, to], both), None),
-        Intervention::Heal => (Scope::Network, None),
-        Intervention::CrashSome { .. }
-        | Intervention::LoseDisk { .. }
-        | Intervention::Damage { .. }
-        | Intervention::Clock { .. }
-        | Intervention::Fire { .. }
-        | Intervention::Request { .. }
-        | Intervention::Members { .. }
-        | Intervention::Setting(_)
-        | Intervention::Bandwidth { .. }
-        | Intervention::Message(..)
-        | Intervention::Hold { .. }
-        | Intervention::Timers { .. }
-        | Intervention::Yield { .. }
-        | Intervention::Choice { .. }
-        | Intervention::StepByStep => return None,
+        Input::HealLink { from, to, both } => (Scope::Link([from, to], both), None),
+        Input::Heal => (Scope::Network, None),
+        Input::CrashSome { .. }
+        | Input::LoseDisk { .. }
+        | Input::Damage { .. }
+        | Input::Clock { .. }
+        | Input::Fire { .. }
+        | Input::Request { .. }
+        | Input::Members { .. }
+        | Input::Loss { .. }
+        | Input::Duplication { .. }
+        | Input::Latency { .. }
+        | Input::Disk { .. }
+        | Input::Load { .. }
+        | Input::Override(_)
+        | Input::Bandwidth { .. }
+        | Input::Drop { .. }
+        | Input::Duplicate { .. }
+        | Input::Deliver { .. }
+        | Input::Delay { .. }
+        | Input::Hold { .. }
+        | Input::Timers { .. }
+        | Input::Yield { .. }
+        | Input::Partner { .. }
+        | Input::Ballot { .. }
+        | Input::StepByStep => return None,
     })
 }
 
@@ -171,7 +179,7 @@ pub(super) fn add_lost_disks(diagram: &mut Sequence, past: &Past<'_>, events: Ra
     let index = past.play.log_index();
     for &event in index.events(EventKind::Input, 0, events.end) {
         let scheduled = past.play.run.inputs().get(past.record(event).other as usize);
-        if let Some(Intervention::LoseDisk { node }) = scheduled.map(|it| it.input.decode())
+        if let Some(&Input::LoseDisk { node }) = scheduled.map(|it| &it.input)
             && let Some(lane) = diagram.lane_of(node).filter(|_| event >= events.start)
         {
             let tag = Tag::new(say("why-lost-disk", &[]), Colour::Warning, TagLook::Refusal);

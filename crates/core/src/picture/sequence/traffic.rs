@@ -8,8 +8,7 @@ use super::{gaps, repetitions};
 use crate::picture::Direction;
 use faultline_kernel::{ExchangeRole, Importance, NodeId, Time};
 use faultline_picture::internal::{Part, Place};
-use faultline_sim::internal::{Intervention, Reception};
-use faultline_sim::{EventKind, MessageId};
+use faultline_sim::{EventKind, MessageId, Reception};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
@@ -124,7 +123,7 @@ impl Traffic {
                 EventKind::Request => drop(self.marked.insert(event)),
                 EventKind::Input => {
                     let input = past.play.run.inputs().get(record.other as usize);
-                    if let Some(Intervention::Message(id, _)) = input.map(|it| it.input.decode()) {
+                    if let Some(id) = input.and_then(|it| it.input.message()) {
                         self.handled.push(id);
                     }
                 }

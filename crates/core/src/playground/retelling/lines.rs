@@ -10,7 +10,6 @@ use crate::playground::journal::JournalIcon;
 use crate::run::scenario_run::ScenarioRun;
 use crate::{Session, Step};
 use faultline_kernel::playground::Sentence;
-use faultline_sim::internal::{Intervention, MessageAction};
 use faultline_sim::{ErasedValue, EventKind, Input, Record};
 
 /// A protocol reads only the recent past, so it is asked once for so many events.
@@ -77,17 +76,15 @@ fn is_input(run: RunAt<'_>, event: u32, is_wanted: fn(&Input<ErasedValue>) -> bo
 
 /// Whether an action is about how the run is played, and not about what happens to the system.
 fn only_sets_pace(run: RunAt<'_>, event: u32) -> bool {
-    use Intervention::{Choice, Hold, StepByStep, Timers};
+    use faultline_sim::Input::{Ballot, Hold, Partner, StepByStep, Timers};
     is_input(run, event, |input| {
-        matches!(input.decode(), StepByStep | Hold { .. } | Timers { .. } | Choice { .. })
+        matches!(input, StepByStep | Hold { .. } | Timers { .. } | Partner { .. } | Ballot { .. })
     })
 }
 
 fn candidate(run: RunAt<'_>, entry: &Decision, actions: &[Action]) -> Option<Candidate> {
     let time = run.moment_that_shows(entry.event, actions)?.time;
-    let is_delivery = is_input(run, entry.event, |input| {
-        matches!(input.decode(), Intervention::Message(_, MessageAction::Deliver))
-    });
+    let is_delivery = is_input(run, entry.event, |input| matches!(input, Input::Deliver { .. }));
     let actions = if let Subject::Action(_, count) = entry.subject { count } else { 0 };
     let (icon, topic) = (entry.icon, if is_delivery { "delivery" } else { entry.topic });
     Some(Candidate { time, icon, topic, actions, is_delivery })

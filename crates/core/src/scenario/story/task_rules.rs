@@ -7,7 +7,6 @@ use crate::scenario::input_validation::check_time;
 use crate::scenario::staging::check_exists;
 use crate::scenario::story::exercise::Goal;
 use faultline_kernel::{NodeId, Time};
-use faultline_sim::internal::{Choice, Intervention, MessageAction, Setting};
 use faultline_sim::{Input, Override};
 
 /// The kinds of input, as `do` names them.
@@ -88,42 +87,38 @@ impl TaskRules {
 /// The kind by which a task allows an input; `None` if no task does.
 #[must_use]
 pub fn input_kind<R>(input: &Input<R>) -> Option<&'static str> {
-    Some(match input.decode() {
-        Intervention::Crash { .. } => "crash",
-        Intervention::CrashSome { .. } => "crash-some",
-        Intervention::Restart { .. } => "restart",
-        Intervention::Pause { .. } => "pause",
-        Intervention::Resume { .. } => "resume",
-        Intervention::LoseDisk { .. } => "lose-disk",
+    Some(match *input {
+        Input::Crash { .. } => "crash",
+        Input::CrashSome { .. } => "crash-some",
+        Input::Restart { .. } => "restart",
+        Input::Pause { .. } => "pause",
+        Input::Resume { .. } => "resume",
+        Input::LoseDisk { .. } => "lose-disk",
         // It would make any task trivial.
-        Intervention::Damage { .. } => return None,
-        Intervention::Clock { .. } => "clock",
-        Intervention::Fire { .. } => "fire",
-        Intervention::Request { .. } => "request",
-        Intervention::Members { .. } => "members",
-        Intervention::Cut { .. } => "cut",
-        Intervention::Heal => "heal",
-        Intervention::CutLink { .. } => "cut-link",
-        Intervention::HealLink { .. } => "heal-link",
-        Intervention::Setting(setting) => match setting {
-            Setting::Loss { .. } | Setting::Override(Override::Loss(..)) => "loss",
-            Setting::Duplication { .. } | Setting::Override(Override::Duplication(..)) => {
-                "duplication"
-            }
-            Setting::Latency(_) | Setting::Override(Override::Latency(..)) => "latency",
-            Setting::Disk(_) | Setting::Override(Override::Disk(..)) => "disk",
-            Setting::Load { .. } => "load",
-        },
-        Intervention::Bandwidth { .. } => "bandwidth",
-        Intervention::Message(_, MessageAction::Drop) => "drop",
-        Intervention::Message(_, MessageAction::Duplicate) => "duplicate",
-        Intervention::Message(_, MessageAction::Deliver) => "deliver",
-        Intervention::Message(_, MessageAction::Delay(_)) => "delay",
+        Input::Damage { .. } => return None,
+        Input::Clock { .. } => "clock",
+        Input::Fire { .. } => "fire",
+        Input::Request { .. } => "request",
+        Input::Members { .. } => "members",
+        Input::Cut { .. } => "cut",
+        Input::Heal => "heal",
+        Input::CutLink { .. } => "cut-link",
+        Input::HealLink { .. } => "heal-link",
+        Input::Loss { .. } | Input::Override(Override::Loss(..)) => "loss",
+        Input::Duplication { .. } | Input::Override(Override::Duplication(..)) => "duplication",
+        Input::Latency { .. } | Input::Override(Override::Latency(..)) => "latency",
+        Input::Disk { .. } | Input::Override(Override::Disk(..)) => "disk",
+        Input::Load { .. } => "load",
+        Input::Bandwidth { .. } => "bandwidth",
+        Input::Drop { .. } => "drop",
+        Input::Duplicate { .. } => "duplicate",
+        Input::Deliver { .. } => "deliver",
+        Input::Delay { .. } => "delay",
         // A task that allows holding messages allows the page's tool for it.
-        Intervention::Hold { .. } | Intervention::StepByStep => "hold",
-        Intervention::Timers { .. } => "timers",
-        Intervention::Yield { .. } => "yield",
-        Intervention::Choice { choice: Choice::Partner(_), .. } => "partner",
-        Intervention::Choice { choice: Choice::Ballot(_), .. } => "ballot",
+        Input::Hold { .. } | Input::StepByStep => "hold",
+        Input::Timers { .. } => "timers",
+        Input::Yield { .. } => "yield",
+        Input::Partner { .. } => "partner",
+        Input::Ballot { .. } => "ballot",
     })
 }

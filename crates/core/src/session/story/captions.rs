@@ -8,7 +8,7 @@ use crate::catalogue::words::translated;
 use crate::scenario::story::Step;
 use crate::session::Session;
 use faultline_kernel::{NodeId, Time};
-use faultline_sim::internal::Intervention;
+use faultline_sim::Input;
 
 /// Sets whether a session has no commentary between two steps.
 pub fn show_only(session: &mut Session, only_captions: bool) {
@@ -35,11 +35,11 @@ pub fn button(session: &Session) -> Option<String> {
 pub fn acts_next_on(session: &Session, wanted: NodeId) -> bool {
     let inputs = &session.scenario.inputs;
     let next = inputs.iter().map(|it| it.at).filter(|at| *at > session.cursor.time).min();
-    inputs.iter().filter(|it| Some(it.at) == next).any(|it| match it.input.decode() {
-        Intervention::Crash { node }
-        | Intervention::Restart { node }
-        | Intervention::Request { node, .. }
-        | Intervention::Fire { node, .. } => node == wanted,
+    inputs.iter().filter(|it| Some(it.at) == next).any(|it| match it.input {
+        Input::Crash { node }
+        | Input::Restart { node }
+        | Input::Request { node, .. }
+        | Input::Fire { node, .. } => node == wanted,
         _ => false,
     })
 }

@@ -11,7 +11,6 @@ use crate::sources::script::stored;
 use faultline_kernel::NodeId;
 use faultline_script::Plan;
 use faultline_sim::Party;
-use faultline_sim::internal::Intervention;
 use std::slice::from_ref;
 
 pub use crate::session::network_gestures::end_partition;
@@ -61,15 +60,15 @@ pub fn gestures_made(session: &Session) -> Vec<Input> {
 /// The node that is clicked for a gesture, if it is about one node.
 #[must_use]
 pub fn node_of(gesture: &Input) -> Option<NodeId> {
-    match gesture.decode() {
-        Intervention::Crash { node }
-        | Intervention::Restart { node }
-        | Intervention::Pause { node }
-        | Intervention::Resume { node }
-        | Intervention::LoseDisk { node }
-        | Intervention::Request { node, .. }
-        | Intervention::Fire { node, .. } => Some(node),
-        Intervention::Cut { groups } => match groups.first()?[..] {
+    match *gesture {
+        Input::Crash { node }
+        | Input::Restart { node }
+        | Input::Pause { node }
+        | Input::Resume { node }
+        | Input::LoseDisk { node }
+        | Input::Request { node, .. }
+        | Input::Fire { node, .. } => Some(node),
+        Input::Cut { ref groups } => match groups.first()?[..] {
             [Party::Node(node)] => Some(node),
             _ => None,
         },

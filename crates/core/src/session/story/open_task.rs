@@ -11,8 +11,7 @@ use crate::sources::script::stored;
 use crate::{Command, Error, Input, Scenario};
 use faultline_kernel::{NodeId, Time, Unit};
 use faultline_script::{GESTURE, Plan, Verdict};
-use faultline_sim::internal::Intervention;
-use faultline_sim::{ExtraInput, ScheduledInput};
+use faultline_sim::ScheduledInput;
 use serde_json::Value;
 use std::cell::OnceCell;
 
@@ -80,7 +79,7 @@ pub fn slide(session: &mut Session, value: u64) -> Result<(), Error> {
     changed.catch_up();
     changed.tell_story();
     changed.skip_story_until(changed.cursor.time);
-    changed.apply(Command::Intervene(ExtraInput::Timers { on: true }.into()))?;
+    changed.apply(Command::Intervene(Input::Timers { on: true }))?;
     if changed.sets_exercise() {
         changed.play();
     }
@@ -95,9 +94,9 @@ pub fn narrow_actions(session: &Session, node: NodeId, actions: &mut Vec<Action>
     let plan = session.plan_of_task().into_iter();
     let attempts = plan.flat_map(|plan| plan.solutions.iter().chain(&plan.mistakes));
     let used = attempts.flatten().map(|(_, input)| input);
-    let timers = Vec::from_iter(used.clone().filter_map(timer_of));
+    let timers = Vec::from_iter(used.clone().filter_map(Input::fired_timer));
     actions.retain(|it| {
-        timers.is_empty() || timer_of(&it.input).is_none_or(|id| timers.contains(&id))
+        timers.is_empty() || it.input.fired_timer().is_none_or(|id| timers.contains(&id))
     });
     let is_request = |input: &Input| matches!(input, Input::Request { .. });
     let sample = actions.iter().position(|action| is_request(&action.input));
@@ -116,10 +115,6 @@ pub fn narrow_actions(session: &Session, node: NodeId, actions: &mut Vec<Action>
             actions.insert(place, Action { label, input });
         }
     }
-}
-
-fn timer_of(input: &Input) -> Option<&str> {
-    if let Intervention::Fire { timer, .. } = input.decode() { Some(timer) } else { None }
 }
 
 impl Session {

@@ -5,7 +5,6 @@ use crate::Input;
 use crate::scenario::INPUTS_MAX;
 use crate::session::Session;
 use faultline_kernel::NodeId;
-use faultline_sim::internal::{Intervention, Setting};
 use faultline_sim::{Condition, ScheduledInput};
 use serde_json::Value;
 use std::mem::discriminant;
@@ -95,16 +94,19 @@ impl Session {
 /// Whether the reader's input cancels a planned one. A planned fault goes together with its repair,
 /// or else it would last for ever once the reader has repaired their own.
 fn overrules(own: &Input, planned: &Input) -> bool {
-    use Intervention::{Bandwidth, Clock, Crash, Pause, Restart, Resume};
-    match (own.decode(), planned.decode()) {
+    use faultline_sim::Input::{
+        Bandwidth, Clock, Crash, Disk, Duplication, Latency, Load, Loss, Override, Pause, Restart,
+        Resume,
+    };
+    match (own, planned) {
         (Crash { node } | Pause { node }, Crash { node: other } | Restart { node: other })
         | (Pause { node }, Pause { node: other } | Resume { node: other })
         | (Clock { node, .. }, Clock { node: other, .. }) => node == other,
         (Bandwidth { scope, .. }, Bandwidth { scope: other, .. }) => scope == other,
-        (Intervention::Setting(own), Intervention::Setting(planned)) => match (own, planned) {
-            (Setting::Override(own), Setting::Override(other)) => own.removal() == other.removal(),
-            _ => discriminant(&own) == discriminant(&planned),
-        },
+        (Override(own), Override(other)) => own.removal() == other.removal(),
+        (Loss { .. } | Duplication { .. } | Latency { .. } | Disk { .. } | Load { .. }, _) => {
+            discriminant(own) == discriminant(planned)
+        }
         _ => false,
     }
 }

@@ -7,8 +7,7 @@ use crate::scenario::node_names::NodeNames;
 use crate::{Input, Scenario};
 use faultline_kernel::{NodeId, ProtocolInfo, Span, Time};
 use faultline_script::{Fact, Review};
-use faultline_sim::Party;
-use faultline_sim::internal::{Intervention, MessageAction};
+use faultline_sim::{MessageId, Party};
 use serde_json::Value;
 use std::sync::LazyLock;
 
@@ -142,57 +141,51 @@ impl FailedAttempt<'_> {
     /// A move and its nodes; `None` if it is told as in a journal.
     fn deed(&self, input: &Input, sent_by: Option<u32>) -> Option<(Deed, Vec<NodeId>)> {
         let plain = |id| (id, String::new(), None);
-        let (deed, node) = match input.decode() {
-            Intervention::Crash { node } => {
-                (plain(["feedback-you-crashed", "feedback-do-crash"]), node)
-            }
-            Intervention::Restart { node } => {
+        let on_message = |id, message: MessageId| {
+            Some(((id, (self.message_text)(sent_by?)?, Some(message.from)), message.to))
+        };
+        let (deed, node) = match *input {
+            Input::Crash { node } => (plain(["feedback-you-crashed", "feedback-do-crash"]), node),
+            Input::Restart { node } => {
                 (plain(["feedback-you-restarted", "feedback-do-restart"]), node)
             }
-            Intervention::Pause { node } => {
-                (plain(["feedback-you-paused", "feedback-do-pause"]), node)
-            }
-            Intervention::Resume { node } => {
-                (plain(["feedback-you-resumed", "feedback-do-resume"]), node)
-            }
-            Intervention::LoseDisk { node } => {
-                (plain(["feedback-you-erased", "feedback-do-erase"]), node)
-            }
-            Intervention::Fire { node, timer, .. }
+            Input::Pause { node } => (plain(["feedback-you-paused", "feedback-do-pause"]), node),
+            Input::Resume { node } => (plain(["feedback-you-resumed", "feedback-do-resume"]), node),
+            Input::LoseDisk { node } => (plain(["feedback-you-erased", "feedback-do-erase"]), node),
+            Input::Fire { node, ref timer, .. }
                 if words::id(&[self.about.id, "timer", timer, "action"]).is_some() =>
             {
                 let what = words::word(&[self.about.id, "timer", timer, "action"]);
                 ((["feedback-you-picked", "feedback-do-pick"], what, None), node)
             }
-            Intervention::Fire { node, .. } => {
-                (plain(["feedback-you-fired", "feedback-do-fire"]), node)
-            }
-            Intervention::Request { node, request, .. } => {
-                match request.and_then(|it| (self.request_text)(node, it)) {
+            Input::Fire { node, .. } => (plain(["feedback-you-fired", "feedback-do-fire"]), node),
+            Input::Request { node, ref request, .. } => {
+                match request.as_ref().and_then(|it| (self.request_text)(node, it)) {
                     Some(what) => {
                         ((["feedback-you-requested", "feedback-do-request"], what, None), node)
                     }
                     None => (plain(["feedback-you-asked", "feedback-do-ask"]), node),
                 }
             }
-            Intervention::Message(message, action) => {
-                let id = match action {
-                    MessageAction::Drop => ["feedback-you-dropped", "feedback-do-drop"],
-                    MessageAction::Deliver => ["feedback-you-delivered", "feedback-do-deliver"],
-                    MessageAction::Duplicate => {
-                        ["feedback-you-duplicated", "feedback-do-duplicate"]
-                    }
-                    MessageAction::Delay(_) => ["feedback-you-delayed", "feedback-do-delay"],
-                };
-                ((id, (self.message_text)(sent_by?)?, Some(message.from)), message.to)
+            Input::Drop { message } => {
+                on_message(["feedback-you-dropped", "feedback-do-drop"], message)?
             }
-            Intervention::CutLink { from, to, .. } => {
+            Input::Deliver { message } => {
+                on_message(["feedback-you-delivered", "feedback-do-deliver"], message)?
+            }
+            Input::Duplicate { message } => {
+                on_message(["feedback-you-duplicated", "feedback-do-duplicate"], message)?
+            }
+            Input::Delay { message, .. } => {
+                on_message(["feedback-you-delayed", "feedback-do-delay"], message)?
+            }
+            Input::CutLink { from, to, .. } => {
                 ((["feedback-you-cut", "feedback-do-cut"], String::new(), Some(from)), to)
             }
-            Intervention::Heal => {
+            Input::Heal => {
                 return Some((plain(["feedback-you-healed", "feedback-do-heal"]), Vec::new()));
             }
-            Intervention::Cut { groups } if groups.len() <= 2 => {
+            Input::Cut { ref groups } if groups.len() <= 2 => {
                 let node = |it: &Party| if let Party::Node(node) = it { Some(*node) } else { None };
                 let sides = groups.iter().map(|side| Vec::from_iter(side.iter().filter_map(node)));
                 let side = sides.min_by_key(Vec::len).filter(|side| !side.is_empty())?;

@@ -5,8 +5,7 @@ use crate::base::wording::list;
 use crate::reading::cast::Who;
 use crate::reading::data_tests::MessageTest;
 use faultline_kernel::NodeId;
-use faultline_sim::internal::Reception;
-use faultline_sim::{EventKind, Log};
+use faultline_sim::{EventKind, Log, Reception};
 
 /// Why a test of these nodes cannot be checked.
 pub(super) fn doubt(stage: &Stage<'_>, nodes: &[Who], test: &MessageTest) -> Option<String> {

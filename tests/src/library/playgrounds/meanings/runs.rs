@@ -7,7 +7,6 @@ use faultline_lab::chaos::random_scenario;
 use faultline_lab::{
     HeadlessRun, Input, Scenario, ScheduledInput, library_scenario, protocols, script,
 };
-use faultline_sim::ExtraInput;
 
 const UNTIL: Time = Time(1_200_000);
 /// Disks that are instant, quick, and slower than the network.
@@ -56,11 +55,13 @@ fn random_run(subject: &Subject, seed: u64) -> Scenario {
     for at in [early + Span::millis(30), late + Span::millis(30)] {
         let (node, other) = (NodeId(rng.below_u32(members)), NodeId(rng.below_u32(members)));
         match subject.protocol {
-            "rumour" if start.config.get("spares") > Some(&0) => add(at, Input::members(node)),
+            "rumour" if start.config.get("spares") > Some(&0) => {
+                add(at, Input::Members { last: node })
+            }
             "raft" if node != other && rng.chance(200_000) => {
                 let value = rng.below(20).to_string();
                 let damage = Damage::new("match-index", Some(other), &value);
-                add(at, ExtraInput::Damage { node, damage }.into());
+                add(at, Input::Damage { node, damage });
             }
             _ => {}
         }

@@ -4,7 +4,7 @@ use super::Verdict;
 use faultline_kernel::illustration::{Argument, Phrase};
 use faultline_kernel::playground::Sentence;
 use faultline_kernel::{NOTE_ARGS, NodeId, Protocol, Span, Time, Value, require};
-use faultline_sim::{Condition, ErasedValue, EventKind, ExtraInput, Input, Record, Run, World};
+use faultline_sim::{Condition, ErasedValue, EventKind, Input, Record, Run, World};
 use std::rc::Rc;
 
 /// A copy waits for at most so many events at a time.
@@ -174,7 +174,7 @@ impl<'a> Said<'a> {
     pub(super) fn copy(&self) -> Trial {
         let first = self.run.log().len();
         let mut trial = Trial { run: copy_at(self.run, first), first, now: self.world().now() };
-        trial.act(ExtraInput::Timers { on: true }.into());
+        trial.act(Input::Timers { on: true });
         trial
     }
 
@@ -183,7 +183,7 @@ impl<'a> Said<'a> {
     pub(super) fn copy_without_timeouts(&self) -> Trial {
         let first = self.run.log().len();
         let mut trial = Trial { run: copy_at(self.run, first), first, now: self.world().now() };
-        trial.act(ExtraInput::Timers { on: false }.into());
+        trial.act(Input::Timers { on: false });
         trial
     }
 
@@ -215,7 +215,7 @@ impl Trial {
     }
 
     pub(super) fn fire(&mut self, node: NodeId, timer: &str) -> &mut Self {
-        self.act(Input::Fire { node, timer: timer.to_owned(), about: None })
+        self.act(Input::Fire { node, timer: timer.to_owned(), about: None, skips_wait: false })
     }
 
     pub(super) fn memory<P: Protocol>(&self, node: NodeId) -> Option<&P::Node> {
