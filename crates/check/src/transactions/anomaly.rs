@@ -100,6 +100,15 @@ pub enum Anomaly {
         /// The last write of each.
         writes: [Place; 2],
     },
+    /// The reads leave the order of some writes open, but each of their orders gives a cycle.
+    NoVersionOrder {
+        /// Each of the cycles is of this kind, or of a more severe one.
+        kind: CycleKind,
+        /// The writes whose orders were tried, in rising order.
+        writes: Vec<Place>,
+        /// The indices of the transactions in those cycles, in rising order.
+        transactions: Vec<usize>,
+    },
 }
 
 /// One transaction must come before another.
@@ -171,6 +180,8 @@ pub enum AnomalyKind {
     LostUpdate,
     /// See [`Anomaly::Cycle`].
     Cycle(CycleKind),
+    /// See [`Anomaly::NoVersionOrder`].
+    NoVersionOrder(CycleKind),
 }
 
 /// Which dependencies a cycle has.
@@ -225,6 +236,7 @@ impl Anomaly {
             Self::DuplicateElements { .. } => AnomalyKind::DuplicateElements,
             Self::IncompatibleOrder { .. } => AnomalyKind::IncompatibleOrder,
             Self::LostUpdate { .. } => AnomalyKind::LostUpdate,
+            Self::NoVersionOrder { kind, .. } => AnomalyKind::NoVersionOrder(*kind),
         }
     }
 
@@ -248,6 +260,7 @@ impl Anomaly {
             | Self::GarbageRead { read, .. }
             | Self::DuplicateElements { read, .. } => of(&[*read]),
             Self::IncompatibleOrder { reads } | Self::LostUpdate { reads, .. } => of(reads),
+            Self::NoVersionOrder { transactions, .. } => transactions.clone(),
         };
         transactions.sort_unstable();
         transactions.dedup();
@@ -270,7 +283,10 @@ impl AnomalyKind {
             Self::CyclicVersions,
             Self::LostUpdate,
         ];
-        others.into_iter().chain(CycleKind::all().map(Self::Cycle))
+        // Only for these can the search prove that there is no order.
+        let searched = CycleKind::all().filter(|kind| kind.shape >= Shape::GNonadjacent);
+        let cycles = CycleKind::all().map(Self::Cycle).chain(searched.map(Self::NoVersionOrder));
+        others.into_iter().chain(cycles)
     }
 
     /// Its name in Maelstrom's results, such as `G1a` or `G-single-realtime`.
@@ -287,6 +303,7 @@ impl AnomalyKind {
             Self::IncompatibleOrder => "incompatible-order",
             Self::CyclicVersions => "cyclic-versions",
             Self::LostUpdate => "lost-update",
+            Self::NoVersionOrder(_) => "no-version-order",
             Self::Cycle(kind) => return kind.name(),
         };
         name.to_owned()

@@ -6,6 +6,7 @@ use super::history::{Outcome, Place, Transaction};
 use std::collections::BTreeMap;
 
 /// A graph whose first vertices are the transactions of a history.
+#[derive(Clone)]
 pub(super) struct GraphBuilder<'a> {
     history: &'a [Transaction],
     /// The indices of the transactions in the order in which they began.
@@ -136,6 +137,14 @@ impl<'a> GraphBuilder<'a> {
 
     pub(super) fn has_dependencies(&self) -> bool {
         self.edges.iter().any(|edge| edge.kind != EdgeKind::Onward)
+    }
+
+    pub(super) fn vertex_count(&self) -> usize {
+        self.vertices.len()
+    }
+
+    pub(super) fn edges(&self) -> &[Edge] {
+        &self.edges
     }
 
     pub(super) fn finish(self) -> Graph {

@@ -28,6 +28,8 @@ pub(super) struct Read<'a> {
     pub(super) values: &'a [u64],
     /// Whether it is its transaction's first access to the key.
     pub(super) is_external: bool,
+    /// Whether it shows something else than its transaction's previous access to the key, if any.
+    pub(super) is_news: bool,
     /// If it is external, its transaction's last write to the key.
     pub(super) update: Option<Place>,
 }
@@ -56,6 +58,35 @@ pub(super) fn accesses(history: &[Transaction]) -> Vec<Access<'_>> {
     accesses
 }
 
+/// For each transaction, whether it is known to have committed: its client was told so, or it has
+/// no reply and a read shows one of its writes.
+pub(super) fn known_commits(history: &[Transaction], accesses: &[Access<'_>]) -> Vec<bool> {
+    let mut commits: Vec<bool> =
+        history.iter().map(|transaction| transaction.outcome == Outcome::Committed).collect();
+    let is_unsure =
+        |access: &Access<'_>| history[access.place.transaction].outcome == Outcome::Unknown;
+    let keys = accesses.chunk_by(|a, b| a.key == b.key);
+    for accesses in keys.filter(|accesses| accesses.iter().any(is_unsure)) {
+        let key = Key::new(history, accesses);
+        let values = key.reads.iter().flat_map(|read| read.values);
+        let traceable = values.filter(|value| !key.repeated.contains_key(value));
+        for write in traceable.filter_map(|value| key.write_of(*value)) {
+            commits[write.place.transaction] |= write.outcome == Outcome::Unknown;
+        }
+    }
+    commits
+}
+
+impl Access<'_> {
+    /// What it has read, or the one value that it has written.
+    fn values(&self) -> &[u64] {
+        match self.op {
+            MicroOp::Read { values, .. } => values,
+            MicroOp::Write { value, .. } => std::slice::from_ref(value),
+        }
+    }
+}
+
 impl<'a> Key<'a> {
     pub(super) fn new(history: &[Transaction], accesses: &'a [Access<'a>]) -> Self {
         let (writers, repeated) = (BTreeMap::new(), BTreeMap::new());
@@ -68,7 +99,8 @@ impl<'a> Key<'a> {
                     MicroOp::Read { values, .. } => {
                         let is_external = index == 0;
                         let update = last_write.filter(|_| is_external).map(|write| write.place);
-                        key.reads.push(Read { place, values, is_external, update });
+                        let is_news = is_external || values != own[index - 1].values();
+                        key.reads.push(Read { place, values, is_external, is_news, update });
                     }
                     MicroOp::Write { value, .. } => {
                         key.add_write(Write { place, value: *value, outcome, next: None });

@@ -5,6 +5,7 @@ use super::anomaly::{Anomaly, Reason};
 use super::graph_builder::GraphBuilder;
 use super::history::{Outcome, Place};
 use super::key::{Key, Read, Write};
+use super::version_search::Version;
 use std::collections::BTreeMap;
 
 /// The order of the elements, as far as a read shows it.
@@ -14,11 +15,17 @@ struct VersionOrder {
     positions: BTreeMap<u64, usize>,
 }
 
-pub(super) fn infer(key: &Key<'_>, graph: &mut GraphBuilder<'_>, anomalies: &mut Vec<Anomaly>) {
+/// Adds the dependencies that the reads show, and returns the appends whose order they leave open.
+pub(super) fn infer(
+    key: &Key<'_>,
+    commits: &[bool],
+    graph: &mut GraphBuilder<'_>,
+    anomalies: &mut Vec<Anomaly>,
+) -> Vec<Version> {
     let mut reads: Vec<&Read<'_>> = key.reads.iter().collect();
     reads.sort_by_key(|read| read.values.len());
     // A list that nobody has read orders nothing.
-    let Some(longest) = reads.last() else { return };
+    let Some(longest) = reads.last() else { return unread_appends(key, commits, |_| true) };
     let order = VersionOrder::shown_by(longest);
 
     let incompatible = reads.windows(2).find(|pair| !pair[1].values.starts_with(pair[0].values));
@@ -28,6 +35,18 @@ pub(super) fn infer(key: &Key<'_>, graph: &mut GraphBuilder<'_>, anomalies: &mut
     anomalies.extend(key.reads.iter().filter_map(duplicate));
     find_dirty_updates(key, &order, anomalies);
     add_dependencies(key, &order, graph);
+    unread_appends(key, commits, |element| !order.positions.contains_key(&element))
+}
+
+fn unread_appends(
+    key: &Key<'_>,
+    commits: &[bool],
+    is_unread: impl Fn(u64) -> bool,
+) -> Vec<Version> {
+    let installed =
+        key.writes.iter().filter(|it| commits[it.place.transaction] && it.next.is_none());
+    let unread = installed.filter(|write| is_unread(write.value));
+    unread.map(|write| Version { write: write.place, reads: Vec::new() }).collect()
 }
 
 impl VersionOrder {

@@ -6,6 +6,9 @@
 //! from what the clients read, as in Kingsbury and Alvaro, "Elle: inferring isolation anomalies
 //! from experimental observations", 2020. This needs every value to be written to a key only once.
 //!
+//! Where the reads leave the order of some writes open, a graph without cycles proves nothing. The
+//! history is then valid only if a search finds an order that adds no forbidden cycle.
+//!
 //! The graph has a constant number of edges for each micro-operation, and nothing here recurses.
 
 mod history;
@@ -22,6 +25,10 @@ mod graph_builder;
 mod components;
 mod cycles;
 mod cycle_search;
+mod precedence;
+mod phases;
+mod version_search;
+mod witness;
 #[cfg(test)]
 mod tests;
 
@@ -31,6 +38,7 @@ pub use model::ConsistencyModel;
 
 use graph_builder::GraphBuilder;
 use key::Key;
+use witness::OpenOrder;
 
 /// The result of a check. The history is valid if `forbidden` is empty and there is no `doubt`.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -52,12 +60,15 @@ pub enum Doubt {
     RepeatedValue([Place; 2]),
     /// The search for a G-single has used up its steps.
     OutOfSteps,
+    /// The search for an order of the writes has given up.
+    UnorderedWrites,
 }
 
 /// Checks a history against all of these models.
 ///
-/// The time is nearly linear in the size of the history, with one exception: a model that forbids
-/// G-single but allows G-nonadjacent needs a search, which gives up after `steps_max` more steps.
+/// The time is nearly linear in the size of the history, apart from two searches that each give up
+/// after `steps_max` more steps. One is for an order of the writes that the reads leave open. The
+/// other is for a G-single, under a model that forbids it but allows G-nonadjacent.
 #[must_use]
 pub fn check(
     history: &[Transaction],
@@ -71,7 +82,10 @@ pub fn check(
     let (mut anomalies, mut stale) = (Vec::new(), Vec::new());
     let mut doubt = None;
     let mut graph = GraphBuilder::new(history);
-    for accesses in key::accesses(history).chunk_by(|a, b| a.key == b.key) {
+    let accesses = key::accesses(history);
+    let commits = key::known_commits(history, &accesses);
+    let mut unordered = Vec::new();
+    for accesses in accesses.chunk_by(|a, b| a.key == b.key) {
         let key = Key::new(history, accesses);
         reads::find_internal(&key, data_type, &mut anomalies);
         if let Some(writes) = key.repeated_value() {
@@ -80,14 +94,19 @@ pub fn check(
         }
         reads::find_bad_values(&key, &mut anomalies);
         reads::find_lost_updates(&key, &mut anomalies);
-        match data_type {
-            DataType::List => lists::infer(&key, &mut graph, &mut anomalies),
-            DataType::Register => registers::infer(&key, &mut graph, &mut anomalies),
+        let versions = match data_type {
+            DataType::List => lists::infer(&key, &commits, &mut graph, &mut anomalies),
+            DataType::Register => registers::infer(&key, &commits, &mut graph, &mut anomalies),
+        };
+        if versions.len() > 1 {
+            unordered.push(versions);
         }
         if seeks_stale_reads {
             stale.extend(stale_reads::find(&key, history));
         }
     }
+    drop(accesses);
+    let open_order = OpenOrder::of(history, &graph, unordered, &is_forbidden);
 
     let mut finder = cycles::CycleFinder::new(&is_forbidden, steps_max);
     graph.add_order(finder.strongest_order());
@@ -112,5 +131,12 @@ pub fn check(
     let forbidden_kinds: Vec<_> = AnomalyKind::all().filter(|kind| is_forbidden(*kind)).collect();
     let (forbidden, tolerated) =
         anomalies.into_iter().partition(|anomaly| forbidden_kinds.contains(&anomaly.kind()));
-    Report { forbidden, tolerated, doubt }
+    let mut report = Report { forbidden, tolerated, doubt };
+    if let Some(open_order) = open_order
+        && report.forbidden.is_empty()
+        && report.doubt.is_none()
+    {
+        open_order.settle(steps_max, &mut report);
+    }
+    report
 }

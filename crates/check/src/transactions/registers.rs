@@ -5,11 +5,12 @@
 use super::anomaly::{Anomaly, Dependency, Reason};
 use super::components::cyclic_components;
 use super::graph_builder::GraphBuilder;
-use super::history::{Outcome, Place};
+use super::history::Place;
 use super::key::{Key, Read, Write};
+use super::version_search::Version;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The transactions that began with a read of the same value.
+/// The transactions that read the same value of another one.
 #[derive(Default)]
 struct Readers {
     reads: Vec<Place>,
@@ -25,18 +26,25 @@ struct Overwrite {
     later: Place,
 }
 
-pub(super) fn infer(key: &Key<'_>, graph: &mut GraphBuilder<'_>, anomalies: &mut Vec<Anomaly>) {
+/// Adds the dependencies that hold in every order of the values, and returns the values to order.
+pub(super) fn infer(
+    key: &Key<'_>,
+    commits: &[bool],
+    graph: &mut GraphBuilder<'_>,
+    anomalies: &mut Vec<Anomaly>,
+) -> Vec<Version> {
+    let is_installed = |write: &&Write| commits[write.place.transaction] && write.next.is_none();
     let mut reads_of_nothing = Vec::new();
     let mut readers: BTreeMap<u64, Readers> = BTreeMap::new();
     let mut overwrites = Vec::new();
-    for &Read { place: read, values, update, .. } in key.reads.iter().filter(|it| it.is_external) {
+    for &Read { place: read, values, update, .. } in key.reads.iter().filter(|it| it.is_news) {
         let Some(&value) = values.last() else {
             reads_of_nothing.push(read);
             continue;
         };
         let write = key.write_of(value);
         if write.is_some_and(|write| write.place.transaction == read.transaction) {
-            continue; // This is reported as a future read.
+            continue; // This is reported as a future read, or as an internal anomaly.
         }
         let readers = readers.entry(value).or_default();
         readers.reads.push(read);
@@ -53,7 +61,7 @@ pub(super) fn infer(key: &Key<'_>, graph: &mut GraphBuilder<'_>, anomalies: &mut
     if !cycles.is_empty() {
         // The values have no order, so none is inferred from it.
         anomalies.extend(cycles);
-        return;
+        return Vec::new();
     }
     for overwrite in overwrites {
         graph.add(overwrite.reason());
@@ -61,11 +69,11 @@ pub(super) fn infer(key: &Key<'_>, graph: &mut GraphBuilder<'_>, anomalies: &mut
     for Readers { reads, overwrites } in readers.values() {
         graph.add_anti_dependencies(reads, overwrites);
     }
-}
-
-/// Whether a write is the last of a committed transaction to its key.
-fn is_installed(write: &&Write) -> bool {
-    write.outcome == Outcome::Committed && write.next.is_none()
+    let version = |write: &Write| {
+        let reads = readers.remove(&write.value).unwrap_or_default().reads;
+        Version { write: write.place, reads }
+    };
+    key.writes.iter().filter(is_installed).map(version).collect()
 }
 
 impl Overwrite {

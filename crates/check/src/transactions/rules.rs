@@ -83,7 +83,9 @@ impl ConsistencyModel {
     fn adds_rule_against(self, kind: AnomalyKind) -> bool {
         use AnomalyKind::*;
         match kind {
-            Cycle(cycle) => self.forbidden_cycles().is_some_and(|widest| widest.includes(cycle)),
+            Cycle(cycle) | NoVersionOrder(cycle) => {
+                self.forbidden_cycles().is_some_and(|widest| widest.includes(cycle))
+            }
             GarbageRead | DuplicateElements | CyclicVersions => self == Self::ReadUncommitted,
             AbortedRead | IntermediateRead | DirtyUpdate | IncompatibleOrder | FutureRead => {
                 self == Self::ReadCommitted

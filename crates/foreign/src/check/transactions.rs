@@ -108,6 +108,10 @@ fn report_doubt(check: &mut Check<'_>, history: &History<'_>, report: &Report) {
         Some(Doubt::OutOfSteps) => "The search for a G-single has given up, because too many \
             transactions depend on each other. Check a shorter history."
             .to_owned(),
+        Some(Doubt::UnorderedWrites) => "No anomaly was found, but the reads leave the order of \
+            some writes open, and the search for an order that fits the model has given up. Run \
+            fewer transactions at once, or use more keys."
+            .to_owned(),
         _ => return,
     };
     check.report(Fault::Undecided, text);

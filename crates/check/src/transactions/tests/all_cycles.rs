@@ -28,7 +28,9 @@ fn every_cycle_is_real_and_the_most_severe_kind_is_found_at_its_shortest() {
             kinds_seen.extend(kinds);
         }
     }
-    let missed: Vec<_> = AnomalyKind::all().filter(|kind| !kinds_seen.contains(kind)).collect();
+    // A missing order of the writes is no single cycle, and the tests of executions reach it.
+    let kinds = AnomalyKind::all().filter(|kind| !matches!(kind, AnomalyKind::NoVersionOrder(_)));
+    let missed: Vec<_> = kinds.filter(|kind| !kinds_seen.contains(kind)).collect();
     assert_eq!(missed, [], "the random histories must reach every kind");
 }
 
@@ -187,10 +189,12 @@ impl Naive<'_> {
         };
         let external = |place: Place| {
             let is_own = |value: &u64| own_writes(place).any(|it| self.written(it) == Some(*value));
-            self.read(place).filter(|it| opening(place) == Some(place) && !it.iter().any(is_own))
+            let previous = self.same_key(place.transaction, place).filter(|it| *it < place).last();
+            let repeats = previous.is_some_and(|it| self.read(it) == self.read(place));
+            self.read(place).filter(|it| !repeats && !it.iter().any(is_own))
         };
         let installed = |place: Place| {
-            let has_committed = self.history[place.transaction].outcome == Outcome::Committed;
+            let has_committed = self.has_committed(place.transaction);
             self.written(place).filter(|_| has_committed && own_writes(place).last() == Some(place))
         };
         let read = opening(second)?;
@@ -206,6 +210,19 @@ impl Naive<'_> {
                 Some(Reason::ReadWrite { read: first, write: second })
             }
             _ => None,
+        }
+    }
+
+    /// Whether its client was told so, or it has no reply and one of its writes was read.
+    fn has_committed(&self, transaction: usize) -> bool {
+        let is_read = |write: Place| {
+            let mut places = (0..self.history.len()).flat_map(|it| self.same_key(it, write));
+            let value = self.written(write);
+            value.is_some() && places.any(|it| self.read(it) == Some(value.as_slice()))
+        };
+        match self.history[transaction].outcome {
+            Outcome::Unknown => self.places(transaction).any(is_read),
+            outcome => outcome == Outcome::Committed,
         }
     }
 

@@ -23,6 +23,7 @@ const LISTS: &[Example] = &[
     ("wx1 wy1 | rx1 ry", &["G-single"], ConsistentView, CursorStability),
     ("wx1 | wy1 | rx1 ry | rx ry1", &["G-nonadjacent"], SnapshotIsolation, ConsistentView),
     ("rx wy1 | ry wx1", &["G2-item"], RepeatableRead, StrongSnapshotIsolation),
+    ("ry wx1 wz1 | rz wx2 wy1", &["no-version-order"], SnapshotIsolation, CursorStability),
     ("wx1 ; wx2 | rx21", &["G0-process"], StrongSessionReadUncommitted, Serializable),
     ("rx1 ; wx1", &["G1c-process"], StrongSessionReadCommitted, Serializable),
     ("wx1 ; rx", &["G-single-process"], StrongSessionSnapshotIsolation, Serializable),
@@ -47,6 +48,12 @@ const REGISTERS: &[Example] = &[
     ("wx1 ; wx2 ; rx1", &["G-single-realtime"], StrictSerializable, Serializable),
     ("wx1 | wx2 ; rx1 ; rx2", &["G-single-realtime"], StrongSnapshotIsolation, Serializable),
     ("wx1 ? ; rx1 ; rx", &["G-single-realtime"], StrictSerializable, StrongReadCommitted),
+    ("wx1 wy1 ? | rx1 ry", &["G-single"], SnapshotIsolation, ReadCommitted),
+    ("rx1 ; wx1 ?", &["G1c-realtime"], StrongReadCommitted, Serializable),
+    ("wx1 ry ry1 | wy1 rx1", &["G1c"], ReadCommitted, ReadUncommitted),
+    ("wx1 wy1 | wx2 wy2 | rx1 ry2", &["no-version-order"], StrictSerializable, ReadCommitted),
+    ("wx1 wy1 | wx2 wy2 | rx1 ry2", &["no-version-order"], SnapshotIsolation, ReadCommitted),
+    ("wx1 ; wx2 ; rx1", &["no-version-order"], StrongSessionSerializable, Serializable),
 ];
 
 #[test]
@@ -106,6 +113,26 @@ fn a_stale_read_of_a_register_names_the_transactions_that_order_its_values() {
         let report = check_as(&history(text), Register, StrictSerializable);
         assert_eq!(report, Report::default(), "{text}");
     }
+}
+
+#[test]
+fn a_missing_order_of_writes_names_only_the_transactions_that_prove_it() {
+    let history = history("wz1 | wx1 wy1 | wz2 | wx2 wy2 | rz1 | rx1 ry2");
+    let report = check_as(&history, Register, Serializable);
+    let [Anomaly::NoVersionOrder { transactions, writes, .. }] = &report.forbidden[..] else {
+        panic!("{report:?}");
+    };
+    assert_eq!(transactions, &[1, 3, 5]);
+    assert!(!writes.is_empty() && writes.iter().all(|it| [1, 3].contains(&it.transaction)));
+}
+
+#[test]
+fn a_model_that_allows_a_long_fork_passes_only_with_an_order_of_the_writes() {
+    let long_fork = history("wx1 | wy1 | rx1 ry | rx ry1 ; wx2");
+    let report = check_as(&long_fork, Register, ConsistentView);
+    assert_eq!((report.forbidden, report.doubt), (vec![], None));
+    let report = check_as(&history("wx1 wy1 | wx2 wy2 | rx1 ry2"), Register, ConsistentView);
+    assert_eq!((report.forbidden, report.doubt), (vec![], Some(Doubt::UnorderedWrites)));
 }
 
 #[test]

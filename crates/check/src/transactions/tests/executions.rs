@@ -1,7 +1,7 @@
 //! A search that knows no graph: it tries every order of the transactions, and runs them.
 
 use super::super::ConsistencyModel::{self, *};
-use super::super::{DataType, MicroOp, Order, Outcome, Transaction};
+use super::super::{Anomaly, DataType, Doubt, MicroOp, Order, Outcome, Report, Transaction};
 use super::{check_as, random};
 use std::collections::BTreeMap;
 
@@ -34,76 +34,43 @@ const MODELS: [(ConsistencyModel, Isolation, Order); 9] = [
 
 #[test]
 fn lists_are_valid_exactly_if_some_execution_gives_their_reads() {
-    let mut counts = [[0; 2]; MODELS.len()];
-    for seed in 0..SEEDS {
-        let history = random::history(seed, DataType::List);
-        for (counts, (model, isolation, order)) in counts.iter_mut().zip(MODELS) {
-            let search = Search { history: &history, data_type: DataType::List, isolation, order };
-            let is_possible = search.finds_execution();
-            let passes = check_as(&history, DataType::List, model).forbidden.is_empty();
-            // Two appends that nobody reads have no known order, and snapshots depend on it.
-            if is_possible || isolation != Isolation::Snapshot || reads_every_append(&history) {
-                assert_eq!(passes, is_possible, "seed {seed}, {model:?}: {history:#?}");
-                counts[usize::from(passes)] += 1;
-            }
-        }
-    }
+    let histories = (0..SEEDS).map(|seed| random::history(seed, DataType::List));
+    let (counts, _) = compare(DataType::List, histories);
     assert!(counts.as_flattened().iter().all(|count| *count > SEEDS / 10), "{counts:?}");
 }
 
 #[test]
-fn registers_that_some_execution_explains_raise_no_alarm() {
-    let (mut impossible, mut caught) = (0, 0);
-    for seed in 0..SEEDS {
-        let (data_type, history) = (DataType::Register, random::history(seed, DataType::Register));
-        for (model, isolation, order) in MODELS {
-            let passes = check_as(&history, data_type, model).forbidden.is_empty();
-            if (Search { history: &history, data_type, isolation, order }).finds_execution() {
-                assert!(passes, "seed {seed}, {model:?}: {history:#?}");
-            } else {
-                impossible += 1;
-                caught += u64::from(!passes);
-            }
-        }
-    }
-    // To decide this for registers is NP-complete (Papadimitriou, 1979), so some are missed.
-    assert!(impossible > SEEDS && 2 * caught > impossible, "{caught} of {impossible}");
+fn registers_are_valid_exactly_if_some_execution_gives_their_reads() {
+    let histories = (0..2 * SEEDS).map(|seed| random::history(seed, DataType::Register));
+    let (counts, _) = compare(DataType::Register, histories);
+    assert!(counts.as_flattened().iter().all(|count| *count > SEEDS / 10), "{counts:?}");
 }
 
 #[test]
-fn answered_single_steps_on_registers_are_strictly_serializable_exactly_if_they_pass() {
-    let mut counts = [0; 2];
-    for seed in 0..4 * SEEDS {
-        let data_type = DataType::Register;
-        let mut history = random::history(seed, data_type);
-        // Only time orders the values. A process would also order steps that meet at an instant.
-        for (process, transaction) in (0..).zip(&mut history) {
-            transaction.process = process;
-            if transaction.outcome == Outcome::Unknown {
-                transaction.outcome = Outcome::Committed;
-            }
-        }
-        if history.iter().all(|transaction| transaction.ops.len() == 1) {
-            let (isolation, order) = (Isolation::Serial, Order::RealTime);
-            let search = Search { history: &history, data_type, isolation, order };
-            let passes = check_as(&history, data_type, StrictSerializable).forbidden.is_empty();
-            assert_eq!(passes, search.finds_execution(), "seed {seed}: {history:#?}");
-            counts[usize::from(passes)] += 1;
-        }
-    }
-    assert!(counts.iter().all(|count| *count > SEEDS / 10), "{counts:?}");
+fn blind_writes_are_valid_exactly_if_some_execution_gives_their_reads() {
+    let (_, searched) = compare(DataType::Register, (0..SEEDS / 2).map(random::blind_writes));
+    assert!(searched > SEEDS / 20, "only {searched} were refuted by the search");
 }
 
-fn reads_every_append(history: &[Transaction]) -> bool {
-    let ops_of = |outcomes: &'static [Outcome]| {
-        history.iter().filter(|it| outcomes.contains(&it.outcome)).flat_map(|it| &it.ops)
-    };
-    let is_read = |written: &u64| {
-        ops_of(&[Outcome::Committed])
-            .any(|op| matches!(op, MicroOp::Read { values, .. } if values.contains(written)))
-    };
-    ops_of(&[Outcome::Committed, Outcome::Unknown])
-        .all(|op| !matches!(op, MicroOp::Write { value, .. } if !is_read(value)))
+/// Returns for each model how many histories fail and how many pass, and how often only the search
+/// for an order of the writes has refuted one.
+fn compare(
+    data_type: DataType,
+    histories: impl Iterator<Item = Vec<Transaction>>,
+) -> ([[u64; 2]; MODELS.len()], u64) {
+    let (mut counts, mut searched) = ([[0; 2]; MODELS.len()], 0);
+    for (seed, history) in histories.enumerate() {
+        for (counts, (model, isolation, order)) in counts.iter_mut().zip(MODELS) {
+            let search = Search { history: &history, data_type, isolation, order };
+            let Report { forbidden, doubt, .. } = check_as(&history, data_type, model);
+            let passes = forbidden.is_empty();
+            assert_eq!(passes, search.finds_execution(), "seed {seed}, {model:?}: {history:?}");
+            assert!(matches!(doubt, None | Some(Doubt::NoDependencies)), "seed {seed}, {model:?}");
+            counts[usize::from(passes)] += 1;
+            searched += u64::from(matches!(forbidden[..], [Anomaly::NoVersionOrder { .. }]));
+        }
+    }
+    (counts, searched)
 }
 
 struct Search<'a> {

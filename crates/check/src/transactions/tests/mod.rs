@@ -6,6 +6,7 @@ mod models;
 mod random;
 mod executions;
 mod all_cycles;
+mod databases;
 
 use super::{Anomaly, ConsistencyModel, DataType, MicroOp, Outcome, Report, Transaction, check};
 

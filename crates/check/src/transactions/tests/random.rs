@@ -5,17 +5,17 @@ use super::super::{DataType, MicroOp, Outcome, Transaction};
 const KEYS: usize = 3;
 
 /// SplitMix64.
-struct Rng(u64);
+pub(super) struct Rng(pub(super) u64);
 
 impl Rng {
-    fn below(&mut self, bound: usize) -> usize {
+    pub(super) fn below(&mut self, bound: usize) -> usize {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mixed = (self.0 ^ (self.0 >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
         let mixed = (mixed ^ (mixed >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
         ((mixed ^ (mixed >> 31)) % bound as u64) as usize
     }
 
-    fn chance(&mut self, percent: usize) -> bool {
+    pub(super) fn chance(&mut self, percent: usize) -> bool {
         self.below(100) < percent
     }
 }
@@ -114,6 +114,31 @@ fn final_read(state: &State) -> Transaction {
     let read = |(key, values): (u64, &Vec<u64>)| MicroOp::Read { key, values: values.clone() };
     let ops = (0..).zip(state).map(read).collect();
     Transaction { process: 9, start: 100, end: 101, outcome: Outcome::Committed, ops }
+}
+
+/// Three transactions that write registers without reading them, and three that read their values
+/// and may write another register, so that little is known of the order of the values.
+pub(super) fn blind_writes(seed: u64) -> Vec<Transaction> {
+    let mut rng = Rng(seed);
+    let (mut written, mut history) = (State::default(), Vec::new());
+    for index in 0..6 {
+        let (mut ops, first_key) = (Vec::new(), rng.below(KEYS));
+        for op in 0..2 + rng.below(2) {
+            let key = (first_key + op) % KEYS;
+            if index < 3 || written[key].is_empty() || op == 2 {
+                written[key].push(index);
+                ops.push(MicroOp::Write { key: key as u64, value: index });
+            } else {
+                let recent = written[key].len().min(2);
+                let value = written[key][written[key].len() - 1 - rng.below(recent)];
+                ops.push(MicroOp::Read { key: key as u64, values: vec![value] });
+            }
+        }
+        let outcome = if rng.chance(15) { Outcome::Unknown } else { Outcome::Committed };
+        history.push(Transaction { process: 0, start: 0, end: 0, outcome, ops });
+    }
+    schedule(&mut history, &mut rng);
+    history
 }
 
 /// A history of lists around a planted cycle, because some kinds are too rare to arise by chance.

@@ -52,6 +52,10 @@ pub(super) fn describe(history: &History<'_>, anomaly: &Anomaly) -> String {
             );
             ("Lost update", account)
         }
+        Anomaly::NoVersionOrder { kind, writes, transactions } => (
+            "Writes without an order",
+            no_version_order(history, *kind, writes, transactions.len()),
+        ),
         _ => bad_value(history, anomaly),
     };
     shortened(&format!("{title} ({}): {account}", anomaly.kind().name()), TEXT_BYTES_MAX)
@@ -171,13 +175,38 @@ fn cycle(history: &History<'_>, kind: CycleKind, dependencies: &[Dependency]) ->
         ),
         _ => without_missed_write(history, kind, dependencies),
     };
-    let condition = match kind.order {
+    let (count, condition) = (dependencies.len(), condition(kind.order));
+    format!("{opening}. No order of the {count} transactions{condition} explains this.")
+}
+
+fn condition(order: Order) -> &'static str {
+    match order {
         Order::None => "",
         Order::Process => " that keeps each client's own order",
-        _ => " that agrees with real time",
+        Order::RealTime => " that agrees with real time",
+    }
+}
+
+fn no_version_order(
+    history: &History<'_>,
+    kind: CycleKind,
+    writes: &[Place],
+    count: usize,
+) -> String {
+    let mut writes = writes.to_vec();
+    writes.sort_by_key(|write| history.op(*write).key());
+    let of_key = |writes: &[Place]| {
+        let values = Vec::from_iter(writes.iter().map(|write| history.written(*write)));
+        format!("{} to key {}", values.join(" and "), history.key(writes[0]))
     };
-    let count = dependencies.len();
-    format!("{opening}. No order of the {count} transactions{condition} explains this.")
+    let keys = writes.chunk_by(|a, b| history.op(*a).key() == history.op(*b).key());
+    format!(
+        "no order of {count} transactions{} explains their reads. Each order in which they {} {} \
+         gives a cycle of dependencies.",
+        condition(kind.order),
+        history.wrote(),
+        Vec::from_iter(keys.map(of_key)).join(", and "),
+    )
 }
 
 /// Why the reader of a G-single comes after the write that it has missed.

@@ -128,10 +128,18 @@ const REGISTERS: &[Example] = &[
     ("wx1 ry2 wy1 | rx1 wx2 wy2", "G0", "wrote 2 to key 0 after the write of 1", &["ww", "ww"]),
     ("rx2 wx1 | rx1 wx2", "cyclic-versions", "have no order", &["ww", "ww"]),
     ("wx1 wy1 | rx1 ry", "G-single", "read null from key 1", &["wr", "rw"]),
+    ("wx1 wy1 | wx2 wy2 | rx1 ry2", "no-version-order", "they wrote 1 and 2 to key", &[]),
+    ("wx1 wy1 ? | rx1 ry", "G-single", "read null from key 1", &["wr", "rw"]),
     ("wx1 | wx2 rx1", "internal", "had to return 2", &[]),
     ("wx1 | rx7", "garbage-read", "no transaction wrote 7", &[]),
     ("wx1 ; wx2 ; rx1", "G-single-realtime", "2 is the newer", &["realtime", "realtime", "rw"]),
-    ("wx1 ? ; rx1 ; rx", "G-single-realtime", "that read 1 from key 0", &["wr", "realtime", "rw"]),
+    ("wx1 ? ; rx1 ; rx", "G-single-realtime", "by way of others", &["wr", "realtime", "rw"]),
+    (
+        "wx1 ; wx2 ? ; rx2 ; rx1",
+        "G-single-realtime",
+        "that read 2 from key 0",
+        &["realtime", "wr", "realtime", "rw"],
+    ),
 ];
 
 #[test]
