@@ -214,13 +214,17 @@ fn the_consistency_models_of_transactions_can_be_chosen() {
     assert!(import(&["--consistency-models", "strict"]).stderr.contains("not a consistency model"));
 }
 
+const LOST_MESSAGE: &str = "{:process 0, :type :invoke, :f :broadcast, :value 5}
+{:process 0, :type :ok, :f :broadcast, :value 5}
+{:process 1, :type :invoke, :f :read, :final? true}
+{:process 1, :type :ok, :f :read, :value [], :final? true}
+";
+
 #[test]
 fn the_operations_of_any_workload_are_shown_with_the_one_that_is_wrong() {
     use faultline_lab::{OperationResult, Session, recording};
-    let history =
-        "0 :invoke :broadcast 5\n0 :ok :broadcast 5\n1 :invoke :read nil\n1 :ok :read []\n";
     let imported =
-        faultline_traces::import(history, "t", &Default::default()).expect("it is sound");
+        faultline_traces::import(LOST_MESSAGE, "t", &Default::default()).expect("it is sound");
     let opened = recording::scenario(imported.recording).and_then(Session::open);
     let mut session = opened.expect("it opens");
     while session.work(100_000) {}
@@ -250,7 +254,7 @@ const STALE_READ: &str = "0 :invoke :write 1\n0 :ok :write 1\n1 :invoke :read ni
 
 #[test]
 fn the_exit_code_of_import_is_its_verdict() {
-    let lost = "0 :invoke :broadcast 5\n0 :ok :broadcast 5\n1 :invoke :read nil\n1 :ok :read []\n";
+    let late = "0 :invoke :broadcast 5\n0 :ok :broadcast 5\n1 :invoke :read nil\n1 :ok :read []\n";
     let unrelated = "0 :invoke :txn [[:append 1 1]]\n1 :invoke :txn [[:r 2 nil]]\n\
                      0 :ok :txn [[:append 1 1]]\n1 :ok :txn [[:r 2 nil]]\n";
     let ambiguous = "0 :invoke :write [0 1]\n0 :ok :write [0 1]\n0 :invoke :write [1 2]\n\
@@ -258,7 +262,8 @@ fn the_exit_code_of_import_is_its_verdict() {
     let recording = faultline_with(&["import", "-", "-o", "-"], STALE_READ.as_bytes()).stdout;
     for (file, code) in [
         (STALE_READ, 1),
-        (lost, 1),
+        (LOST_MESSAGE, 1),
+        (late, 3),
         (&recording, 1),
         (unrelated, 3),
         (ambiguous, 3),

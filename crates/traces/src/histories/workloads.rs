@@ -3,6 +3,7 @@
 
 mod bodies;
 mod final_reads;
+mod vanished;
 
 use super::timeline::{Call, Timeline};
 use crate::Options;
@@ -51,10 +52,13 @@ pub(super) fn record(
         }
     }
     recording.remarks.push(checked + ".");
-    if workload.has_final_reads() && !file.is_cut_off() {
-        recording.remarks.extend(final_reads::infer(&mut operations));
-    }
-    let mut verdict = check_history(&plan, &operations, &timeline.demands(), 0);
+    let check = |operations: &[Operation]| check_history(&plan, operations, &timeline.demands(), 0);
+    let is_marked = operations.iter().any(|operation| operation.is_final);
+    let mut verdict = if workload.has_final_reads() && !is_marked && !file.is_cut_off() {
+        final_reads::check_unmarked(&timeline, &mut operations, check, &mut recording.remarks)
+    } else {
+        check(&operations)
+    };
     if !file.is_cut_off() {
         demand_successes(&operations, &mut verdict);
     }

@@ -76,6 +76,8 @@ pub struct HistoryFile {
 struct Rest {
     /// How many entries are the nemesis's.
     faults: usize,
+    /// The time of the last of them, if that one ends a fault.
+    healed_ns: Option<u64>,
     /// The lines of a log that are no entries.
     other_lines: LeftOut,
     /// The line in which the file is cut off.
@@ -204,7 +206,7 @@ impl HistoryFile {
 
     /// A sentence about each part of the file that is not among its entries.
     pub(crate) fn remarks(&self) -> impl Iterator<Item = String> {
-        let Rest { faults, other_lines, cut_line } = self.rest;
+        let Rest { faults, other_lines, cut_line, .. } = self.rest;
         let cut = cut_line.map(|line| {
             format!(
                 "The file is cut off in line {line}, perhaps because it was still being written. \
@@ -219,6 +221,11 @@ impl HistoryFile {
             )
         });
         [cut, faults, other_lines.remark("there is no operation")].into_iter().flatten()
+    }
+
+    /// From which time on there is no fault, if the file shows that the faults have ended.
+    pub(crate) fn faultless_from_ns(&self) -> Option<u64> {
+        if self.rest.faults == 0 { Some(0) } else { self.rest.healed_ns }
     }
 
     /// How the file is written.

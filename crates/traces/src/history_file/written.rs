@@ -8,6 +8,8 @@ use serde_json::Value;
 
 /// Processes that have names get numbers from here on.
 const FIRST_NAMED_PROCESS: u64 = 1 << 60;
+/// How the operations begin with which Jepsen's nemeses end a fault, such as `stop-partition`.
+const HEALING: [&str; 3] = ["stop", "heal", "resume"];
 
 /// The fields of an entry. Names may still have the colon of a keyword.
 #[derive(Default)]
@@ -54,6 +56,8 @@ impl HistoryFile {
     pub(super) fn push(&mut self, lines: [u32; 2], written: Written) -> Result<(), HistoryError> {
         let [first_line, line] = lines;
         self.count += 1;
+        let Details { function, time_ns, .. } = &written.details;
+        let healed_ns = time_ns.filter(|_| HEALING.iter().any(|it| function.starts_with(it)));
         let entry = self.entry(line, written).map_err(|what| error(first_line, what))?;
         match entry {
             Some(_) if self.count > History::LINES_MAX => {
@@ -63,7 +67,10 @@ impl HistoryFile {
                 ));
             }
             Some(entry) => self.entries.push(entry),
-            None => self.rest.faults += 1,
+            None => {
+                self.rest.faults += 1;
+                self.rest.healed_ns = healed_ns;
+            }
         }
         Ok(())
     }

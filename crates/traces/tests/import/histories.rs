@@ -26,7 +26,7 @@ fn in_turn(operations: &[[&str; 3]]) -> String {
     operations.iter().enumerate().map(both).collect()
 }
 
-fn verdict(text: &str) -> Verdict {
+pub(super) fn verdict(text: &str) -> Verdict {
     read(text).recording.verdict.expect(text)
 }
 
@@ -95,7 +95,12 @@ fn a_history_of_each_workload_gets_the_verdict_of_its_checker() {
         assert_remark(&right, &format!("workload {workload}"));
         assert_eq!(right.verdict.map(|it| it.validity), Some(Validity::Valid), "{workload}");
         let mut operations = operations.to_vec();
-        operations.last_mut().expect("there is one")[2] = wrong;
+        let last = operations.last_mut().expect("there is one");
+        let marked = format!("{}, :final? true", last[1]);
+        last[2] = wrong;
+        if ["read", "poll"].contains(&last[0]) {
+            last[1] = &marked;
+        }
         let wrong = read(&in_turn(&operations)).recording;
         let found = wrong.verdict.as_ref().expect("it is checked");
         assert_eq!(found.validity, Validity::Invalid, "{workload}");

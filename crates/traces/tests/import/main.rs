@@ -1,6 +1,7 @@
 //! Small traces of our own in each format, and what they become.
 
 mod etcd;
+mod final_reads;
 mod histories;
 mod plain_logs;
 mod services;
