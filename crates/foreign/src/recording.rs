@@ -36,6 +36,10 @@ pub struct Recording {
     /// Whether its times were measured. If not, they only give an order.
     #[serde(rename = "timed")]
     pub is_timed: bool,
+    /// For a log with vector clocks: the time of the first entry whose clock counts an event that
+    /// the log lacks. From then on, the messages do not explain the clocks.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub first_gap_us: Option<u64>,
     /// What a reader should know, such as what was left out: a sentence each.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub remarks: Vec<String>,
@@ -150,6 +154,7 @@ impl Recording {
             title: shortened(title, NAME_BYTES_MAX),
             source: source.to_owned(),
             is_timed: true,
+            first_gap_us: None,
             remarks: Vec::new(),
             verdict: None,
             nodes: Vec::new(),

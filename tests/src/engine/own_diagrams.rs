@@ -217,3 +217,17 @@ fn the_diagram_of_a_log_has_the_vectors_of_the_log() {
     assert_eq!(long.title, "The first 100 of 160 events");
     assert_eq!(stamps(&long, Clock::Vector)[99], [49, 49]);
 }
+
+#[test]
+fn the_diagram_of_a_log_ends_before_a_vector_that_counts_a_missing_entry() {
+    let log = |clocks: &[&str]| clocks.join("\nworks\n") + "\nworks\n";
+    for later in [r#"x {"x":4}"#, r#"y {"x":3, "y":2}"#] {
+        let diagram = of_log(&log(&[r#"x {"x":1}"#, r#"y {"y":1}"#, r#"x {"x":2}"#, later]));
+        assert_eq!(diagram.title, "The 3 of 4 events before a gap in the log");
+        assert_eq!(stamps(&diagram, Clock::Vector), [[1, 0], [2, 0], [0, 1]]);
+    }
+    let late = log(&[r#"x {"x":7}"#, r#"x {"x":8}"#]);
+    let imported = faultline_traces::import(&late, "", &Default::default()).unwrap();
+    let refusal = recording::diagram_text(&imported.recording).unwrap_err();
+    assert!(refusal.to_string().contains("Add the missing entries"), "{refusal}");
+}

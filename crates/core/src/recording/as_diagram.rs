@@ -10,10 +10,11 @@ use faultline_foreign::recording::{Action, Event, Recording, shortened};
 /// How many bytes of an entry's text are shown at its event.
 const NOTE_BYTES_MAX: usize = 40;
 
-/// The text of the diagram of a log. Of a long log it has the beginning, and its title says so.
+/// The text of the diagram of a log. It ends at the limit, or before the first entry whose vector
+/// counts an event that the log lacks, and its title then says so.
 ///
 /// # Errors
-/// If the recording is not of a log with vector clocks, or has too many hosts.
+/// If the recording is not of a log with vector clocks, has too many hosts, or begins with a gap.
 pub fn diagram_text(recording: &Recording) -> Result<String, Error> {
     if recording.source != "shiviz" {
         return Err(Error::new(plain("recording-no-vectors")));
@@ -26,7 +27,14 @@ pub fn diagram_text(recording: &Recording) -> Result<String, Error> {
             _ => None,
         })
     };
-    let mut shown: Vec<_> = entries().take(EVENTS_MAX).collect();
+    // A diagram counts only its own events, so it would give later entries too low a vector.
+    let before_gap = || {
+        entries().take_while(|(_, at_us, _)| recording.first_gap_us.is_none_or(|gap| *at_us < gap))
+    };
+    let mut shown: Vec<_> = before_gap().take(EVENTS_MAX).collect();
+    if shown.is_empty() && recording.first_gap_us.is_some() {
+        return Err(Error::new(plain("recording-begins-with-gap")));
+    }
     let first_from = |host, time| shown.iter().position(|(of, at, _)| *of == host && *at >= time);
     let message = |event: &Event| match &event.action {
         Action::Send { node, to, arrives_us, .. } => {
@@ -45,7 +53,9 @@ pub fn diagram_text(recording: &Recording) -> Result<String, Error> {
     let mut text = "diagram\n".to_owned();
     if shown.len() < entries().count() {
         let counts = [("shown", shown.len().into()), ("count", entries().count().into())];
-        text += &format!("title: {}\n", say("recording-first-events", &counts));
+        let ends_at_gap = shown.len() == before_gap().count();
+        let id = if ends_at_gap { "recording-events-before-gap" } else { "recording-first-events" };
+        text += &format!("title: {}\n", say(id, &counts));
     }
     for (host, name) in (0..).zip(process_names(recording)) {
         let own = shown.iter().enumerate().filter(|(_, (of, ..))| *of == host);

@@ -81,4 +81,6 @@ recording-as-diagram = Show events and vectors
     .about = This opens a copy as a diagram, whose URL contains the names and texts of the log.
 recording-no-vectors = Only a log with vector clocks can be drawn as a diagram.
 recording-many-hosts = Events and vectors can only be drawn for a log with at most { $max } hosts.
+recording-begins-with-gap = The vectors cannot be drawn, because the first entries of this log count events that it lacks. Add the missing entries.
+recording-events-before-gap = The { $shown } of { $count } events before a gap in the log
 recording-first-events = The first { $shown } of { $count } events

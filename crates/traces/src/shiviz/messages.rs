@@ -44,6 +44,7 @@ pub(super) fn record(mut entries: Entries<'_>, recording: &mut Recording) -> Res
         ));
     }
     recording.events = events(&list, &senders, &times);
+    recording.first_gap_us = omissions::first_gap_us(&list, &times, hosts.list.len());
     recording.nodes = hosts.list;
     let remarks = &mut recording.remarks;
     remarks.push("Vector clocks show no message that was lost, or that brought no news.".into());

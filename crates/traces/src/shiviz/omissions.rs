@@ -58,3 +58,19 @@ pub(super) fn remarks(entries: &Entries<'_>) -> Vec<String> {
     );
     remarks
 }
+
+/// The earliest of the times of those entries whose clocks count an event that the log lacks. The
+/// entries are sorted by their hosts and numbers.
+pub(super) fn first_gap_us(list: &[Entry<'_>], times: &[u64], host_count: usize) -> Option<u64> {
+    // For each host, up to which number its log is complete.
+    let mut complete = vec![0; host_count];
+    for Entry { host, number, .. } in list {
+        if number - 1 == complete[*host as usize] {
+            complete[*host as usize] = *number;
+        }
+    }
+    let follows_gap = |entry: &Entry<'_>| {
+        entry.clock.iter().any(|(host, count)| *count > complete[*host as usize])
+    };
+    list.iter().zip(times).filter(|(entry, _)| follows_gap(entry)).map(|(_, time)| *time).min()
+}

@@ -51,6 +51,10 @@ fn what_a_log_lacks_is_told_with_the_host_and_the_line() {
     ] {
         assert_remark(&read(&log(clocks)).recording, remark);
     }
+    let first_gap_us = |clocks: &[&str]| read(&log(clocks)).recording.first_gap_us;
+    assert_eq!(first_gap_us(&[SENDER[0], r#"x {"x":2}"#]), None);
+    assert_eq!(first_gap_us(&[SENDER[0], r#"x {"x":3}"#]), Some(20_000));
+    assert_eq!(first_gap_us(&[SENDER[0], r#"y {"x":2, "y":1}"#]), Some(20_000));
     let refused = error(&log(&[r#"y {"x":1}"#]), &Options::default());
     assert!(refused.starts_with("line 1: the clock of the host “y” has no count"), "{refused}");
 }

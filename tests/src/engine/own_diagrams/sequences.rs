@@ -68,7 +68,7 @@ fn what_is_not_drawn_as_written_is_named() {
         (plantuml("A->B !!: m\ndestroy A"), "A>B m", &["Line 2", "Line 3: “destroy A”"]),
         (plantuml("A->B: m\n@startuml\nA->B: n"), "A>B m", &["Line 3: Another"]),
         (mermaid("A->>B: m\nsequenceDiagram\nL->>F: n"), "A>B m", &["Line 3: Another"]),
-        (mermaid("par\nA->>B: m\nand\nB->>A: n\nend"), "A>B m | B>A n", &["concurrent"]),
+        (mermaid("par\nA->>B: m\nand\nB->>A: n\nend"), "A>B m | B>A n", &["interleave"]),
         (mermaid("link -) B: m"), "link>B m", &[]),
         (
             plantuml("== One ==\nA->B: m\n...\n... later ...\nB->A: n"),
