@@ -63,7 +63,7 @@ impl Database {
     }
 }
 
-/// Fills in the reads with the values from before `snapshot`, and commits unless there is a conflict.
+/// Fills in the reads with the values from before `snapshot`, and commits if nothing conflicts.
 fn run(ops: &mut [MicroOp], store: &mut Store, snapshot: u64, now: u64) -> Outcome {
     let mut own = BTreeMap::new();
     for op in ops {

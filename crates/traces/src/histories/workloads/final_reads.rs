@@ -103,8 +103,8 @@ fn check_without_rest(
     if impossible.is_empty() && losses.is_empty() {
         let text = format!(
             "The last reads lack an update, but the nodes may only be slow: the history marks no \
-             read as final, and shows no pause of 10 s without faults before them. If the nodes had \
-             time to converge, mark those reads with :final? true. If they are final: {}",
+             read as final, and shows no pause of 10 s without faults before them. If the nodes \
+             had time to converge, mark those reads with :final? true. {}",
             lag.text
         );
         verdict.add(Finding { fault: Fault::Undecided, text, ..lag.clone() });
