@@ -5,7 +5,7 @@ use super::anomaly::{Anomaly, Reason};
 use super::graph_builder::GraphBuilder;
 use super::history::{Outcome, Place};
 use super::key::{Key, Read, Write};
-use super::version_search::Version;
+use super::versions::Version;
 use std::collections::BTreeMap;
 
 /// The order of the elements, as far as a read shows it.

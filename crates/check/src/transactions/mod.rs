@@ -27,6 +27,7 @@ mod cycles;
 mod cycle_search;
 mod precedence;
 mod phases;
+mod versions;
 mod version_search;
 mod witness;
 #[cfg(test)]

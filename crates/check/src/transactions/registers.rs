@@ -7,7 +7,7 @@ use super::components::cyclic_components;
 use super::graph_builder::GraphBuilder;
 use super::history::Place;
 use super::key::{Key, Read, Write};
-use super::version_search::Version;
+use super::versions::Version;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The transactions that read the same value of another one.

@@ -9,14 +9,8 @@
 use super::history::Place;
 use super::phases::Phases;
 use super::precedence::{Constraint, Precedence};
+use super::versions::{Version, VersionList};
 use std::collections::BTreeSet;
-
-/// The state in which a committed transaction has left a key.
-pub(super) struct Version {
-    pub(super) write: Place,
-    /// Its reads by other transactions.
-    pub(super) reads: Vec<Place>,
-}
 
 /// Why a search has found no order.
 pub(super) enum Failure {
@@ -48,15 +42,10 @@ struct Choice<'a> {
 }
 
 pub(super) struct VersionSearch<'a> {
-    /// The versions of each key.
-    keys: &'a [Vec<Version>],
-    /// For each transaction, the indices of the keys of which it has written or read a version.
-    keys_of: Vec<Vec<usize>>,
     phases: Phases,
     order: Precedence,
+    versions: VersionList<'a>,
     choices: Vec<Choice<'a>>,
-    /// The keys whose versions may overlap.
-    unchecked: BTreeSet<usize>,
     /// The work that the order has not counted.
     own_steps: u64,
     steps_max: u64,
@@ -69,16 +58,9 @@ impl<'a> VersionSearch<'a> {
         (phases, order): (Phases, Precedence),
         steps_max: u64,
     ) -> Self {
-        let mut keys_of = vec![Vec::new(); transaction_count];
-        for (key, versions) in keys.iter().enumerate() {
-            for Version { write, reads } in versions {
-                for place in reads.iter().chain([write]) {
-                    keys_of[place.transaction].push(key);
-                }
-            }
-        }
-        let (choices, unchecked) = (Vec::new(), (0..keys.len()).collect());
-        Self { keys, keys_of, phases, order, choices, unchecked, own_steps: 0, steps_max }
+        let position = |transaction| order.position(phases.commit(transaction));
+        let versions = VersionList::new(keys, transaction_count, position);
+        Self { phases, order, versions, choices: Vec::new(), own_steps: 0, steps_max }
     }
 
     pub(super) fn steps(&self) -> u64 {
@@ -86,15 +68,12 @@ impl<'a> VersionSearch<'a> {
     }
 
     pub(super) fn run(&mut self) -> Result<(), Failure> {
-        while let Some(key) = self.unchecked.pop_first() {
-            let versions = sorted(&self.keys[key], self.phases, &self.order);
-            for &[earlier, later] in versions.array_windows() {
-                self.spend(1 + earlier.reads.len())?;
-                if !self.is_before(earlier, later) && !self.is_before(later, earlier) {
-                    // The choice may be taken back before it has moved anything.
-                    self.unchecked.insert(key);
-                    self.separate(earlier, later)?;
-                }
+        while let Some([earlier, later]) = self.versions.first_unchecked_pair() {
+            self.spend(1 + earlier.reads.len())?;
+            if constraints(self.phases, earlier, later).all(|it| self.order.satisfies(it)) {
+                self.versions.accept_first_pair();
+            } else {
+                self.separate(earlier, later)?;
             }
         }
         Ok(())
@@ -103,10 +82,6 @@ impl<'a> VersionSearch<'a> {
     fn spend(&mut self, steps: usize) -> Result<(), Failure> {
         self.own_steps += steps as u64;
         if self.steps() > self.steps_max { Err(Failure::GivenUp) } else { Ok(()) }
-    }
-
-    fn is_before(&self, earlier: &Version, later: &Version) -> bool {
-        constraints(self.phases, earlier, later).all(|it| self.order.satisfies(it))
     }
 
     /// Chooses an order of two versions, or else reverses an earlier choice that prevents both.
@@ -147,9 +122,8 @@ impl<'a> VersionSearch<'a> {
             self.own_steps += 1;
             let moved = self.order.add(constraint);
             let moved = moved.map_err(|path| self.conflict(constraint, &path))?;
-            for transaction in moved.into_iter().filter_map(|it| phases.transaction(it)) {
-                self.unchecked.extend(&self.keys_of[transaction]);
-            }
+            let moved = Vec::from_iter(moved.into_iter().filter_map(|it| phases.transaction(it)));
+            self.versions.update(&moved, |it| self.order.position(phases.commit(it)));
         }
         Ok(())
     }
@@ -166,17 +140,6 @@ impl<'a> VersionSearch<'a> {
             transactions: cycle.filter_map(|it| self.phases.transaction(it.from)).collect(),
         }
     }
-}
-
-/// The versions of a key, in the order in which their writers commit.
-pub(super) fn sorted<'a>(
-    versions: &'a [Version],
-    phases: Phases,
-    order: &Precedence,
-) -> Vec<&'a Version> {
-    let mut versions = Vec::from_iter(versions);
-    versions.sort_by_key(|version| order.position(phases.commit(version.write.transaction)));
-    versions
 }
 
 /// What follows if one version comes before another: its writer commits before the other's writer

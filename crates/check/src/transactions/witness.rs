@@ -7,7 +7,8 @@ use super::cycles::CycleFinder;
 use super::graph_builder::GraphBuilder;
 use super::history::Transaction;
 use super::phases::Phases;
-use super::version_search::{self, Failure, Version, VersionSearch};
+use super::version_search::{Failure, VersionSearch};
+use super::versions::Version;
 use super::{Doubt, Report};
 
 /// The steps that a search may always take for each version and each read of one, so that the mere
@@ -94,9 +95,9 @@ impl<'a> OpenOrder<'a> {
         let mut graph = self.dependencies.clone();
         let (phases, order) = Phases::order(self.history, &graph, kind).ok_or(Failure::GivenUp)?;
         for versions in &self.keys {
-            for &[earlier, later] in
-                version_search::sorted(versions, phases, &order).array_windows()
-            {
+            let mut versions = Vec::from_iter(versions);
+            versions.sort_by_key(|it| order.position(phases.commit(it.write.transaction)));
+            for &[earlier, later] in versions.array_windows() {
                 let write = later.write;
                 graph.add(Reason::WriteWrite { earlier: earlier.write, later: write, read: write });
                 earlier.reads.iter().for_each(|&read| graph.add(Reason::ReadWrite { read, write }));

@@ -342,8 +342,6 @@ fn a_read_of_a_failed_write_is_found_without_invocations() {
     ] {
         let found = verdict(&text);
         assert_eq!(found.figures["workload"]["anomaly-types"], json!(["G1a"]), "{text}");
-        // With registers no dependency remains, which leaves the verdict unknown.
-        let if_unsure = if text.contains("append") { Validity::Valid } else { Validity::Unknown };
-        assert_eq!(verdict(&text.replace("fail", "info")).validity, if_unsure, "{text}");
+        assert_eq!(verdict(&text.replace("fail", "info")).validity, Validity::Valid, "{text}");
     }
 }

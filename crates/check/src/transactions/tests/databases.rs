@@ -109,7 +109,7 @@ fn a_correct_database_passes_with_the_steps_that_the_page_allows() {
 #[test]
 fn a_search_for_an_order_that_runs_out_of_steps_is_undecided() {
     let database =
-        Database { concurrency: 900, key_count: 5, writes_per_key: 300, reads: Reads::Latest };
-    let report = check(&database.history(300, 1), DataType::Register, &[StrictSerializable], 0);
+        Database { concurrency: 900, key_count: 40, writes_per_key: 900, reads: Reads::Latest };
+    let report = check(&database.history(900, 1), DataType::Register, &[StrictSerializable], 0);
     assert_eq!((report.forbidden, report.doubt), (vec![], Some(Doubt::UnorderedWrites)));
 }

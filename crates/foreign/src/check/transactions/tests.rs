@@ -133,7 +133,7 @@ const REGISTERS: &[Example] = &[
     ("wx1 | wx2 rx1", "internal", "had to return 2", &[]),
     ("wx1 | rx7", "garbage-read", "no transaction wrote 7", &[]),
     ("wx1 ; wx2 ; rx1", "G-single-realtime", "2 is the newer", &["realtime", "realtime", "rw"]),
-    ("wx1 ? ; rx1 ; rx", "G-single-realtime", "by way of others", &["wr", "realtime", "rw"]),
+    ("wx1 ? ; rx1 ; rx", "G-single-realtime", "by way of others", &["wr", "process", "rw"]),
     (
         "wx1 ; wx2 ? ; rx2 ; rx1",
         "G-single-realtime",
