@@ -98,8 +98,10 @@ pub(crate) fn to_pretty_json(scenario: &Scenario) -> String {
     // Only `to_json` gives positions that count steps their keys.
     let pretty = match scenario.counting {
         faultline_lab::Counting::Events => serde_json::to_string_pretty(scenario),
-        _ => serde_json::from_str::<serde_json::Value>(&scenario.to_json())
-            .and_then(|keys| serde_json::to_string_pretty(&keys)),
+        faultline_lab::Counting::Steps => {
+            serde_json::from_str::<serde_json::Value>(&scenario.to_json())
+                .and_then(|keys| serde_json::to_string_pretty(&keys))
+        }
     };
     pretty.expect("a scenario can be written as JSON")
 }

@@ -34,7 +34,7 @@ pub(crate) fn participation_sign(participation: Participation) -> Option<&'stati
         Participation::Candidate => Some(icondata_lu::LuMegaphone.data),
         Participation::Learner => Some(icondata_lu::LuBookOpen.data),
         Participation::Outside => Some(icondata_lu::LuCircleMinus.data),
-        _ => None,
+        Participation::Member => None,
     }
 }
 

@@ -56,7 +56,7 @@ pub(super) fn Overview(Props { open, is_embedded, send }: &Props) -> Html {
     let about_mode = match open.mode() {
         Mode::Graded => Some(words::plain("page-graded-about")),
         Mode::Solutions => Some(words::plain("page-graded-released")),
-        _ => None,
+        Mode::Practice => None,
     };
     let mut assignments = open.items().iter().filter_map(|item| item.assignment());
     let omits_points = shows_score && assignments.any(|it| it.hidden_points() > 0);

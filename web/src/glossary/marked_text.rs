@@ -23,14 +23,16 @@ pub(super) fn view(text: &str, view_words: &mut dyn FnMut(&str) -> Html) -> Html
     let mut part = |(style, text): (Style, &str)| match style {
         Style::Emphasis => html! { <em>{ view_words(text) }</em> },
         Style::Code => html! { <code class="story-code">{ text }</code> },
-        _ => Html::from_iter(split_at_formulas(text).into_iter().map(|(text, is_formula)| {
-            let words = view_words(text);
-            if is_formula {
-                html! { <span class="formula">{ words }</span> }
-            } else {
-                words
-            }
-        })),
+        Style::Plain => {
+            Html::from_iter(split_at_formulas(text).into_iter().map(|(text, is_formula)| {
+                let words = view_words(text);
+                if is_formula {
+                    html! { <span class="formula">{ words }</span> }
+                } else {
+                    words
+                }
+            }))
+        }
     };
     let paragraph = |(place, parts): (usize, Paragraph<'_>)| {
         let parts: Html = parts.into_iter().map(&mut part).collect();

@@ -12,8 +12,8 @@ pub(super) fn to_json(remarks: &[Remark], typed: Option<usize>) -> String {
             RemarkKind::Holds => "holds",
             RemarkKind::Warning => "warning",
             RemarkKind::Fails => "fails",
-            _ if typed == Some(remark.line) => "unfinished",
-            _ => "error",
+            RemarkKind::Error if typed == Some(remark.line) => "unfinished",
+            RemarkKind::Error => "error",
         };
         let spoken = [&*summary(remark), " ", &remark.text].concat();
         let Remark { line, text, .. } = remark;
@@ -34,7 +34,7 @@ pub(super) fn summary(remark: &Remark) -> String {
         RemarkKind::Holds => "page-script-line-holds",
         RemarkKind::Warning => "page-script-line-warning",
         RemarkKind::Fails => "page-script-line-fails",
-        _ => "page-script-line-error",
+        RemarkKind::Error => "page-script-line-error",
     };
     words::say(id, &[("line", remark.line.into())])
 }

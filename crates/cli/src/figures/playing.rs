@@ -93,7 +93,7 @@ fn check(text: &str) -> (Vec<Finding>, Option<Scenario>) {
             RemarkKind::Holds => return None,
             RemarkKind::Warning => (ExitStatus::Success, "warning"),
             RemarkKind::Fails => (ExitStatus::Broken, "a check fails"),
-            _ => (ExitStatus::BadInput, "error"),
+            RemarkKind::Error => (ExitStatus::BadInput, "error"),
         };
         let text = format!("{kind}: {}", remark.text);
         Some(Finding { line: remark.line.saturating_sub(1), status, text })

@@ -197,7 +197,7 @@ impl Reading {
             Tone::Broken => true,
             Tone::Normal if is_rule(sentence) && lines.is_empty() => true,
             Tone::Normal => is_shown || (has_lasted && self.is_quiet(now)),
-            _ => is_shown || has_lasted,
+            Tone::Trouble => is_shown || has_lasted,
         }
     }
 

@@ -336,6 +336,6 @@ pub(crate) fn colour_of(tint: Tint) -> Option<Colour> {
         Tint::Good => Some(Colour::Good),
         Tint::Warning => Some(Colour::Warning),
         Tint::Quiet => Some(Colour::Quiet),
-        _ => None,
+        Tint::Plain | Tint::Of(_) => None,
     }
 }

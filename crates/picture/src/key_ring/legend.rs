@@ -130,7 +130,7 @@ impl Stage<'_> {
             }
             RingPart::Rim => ring.rim.first()?,
             RingPart::Chord => ring.chords.iter().find(|it| chords::is_news(it))?,
-            _ => ring.chords.iter().find(|it| it.is_weak)?,
+            RingPart::WeakChord => ring.chords.iter().find(|it| it.is_weak)?,
         };
         let paint = chords::paint(arrow);
         match chords::is_in_vain(arrow) {

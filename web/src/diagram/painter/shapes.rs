@@ -158,7 +158,7 @@ fn variable(colour: Colour) -> String {
         Colour::Glow => ("glow", ""),
         Colour::Hue(index) => ("hue-", digit(index)),
         Colour::Named(index) => ("named-", digit(index)),
-        _ => ("text-color", ""),
+        Colour::Ink => ("text-color", ""),
     };
     ["var(--", name, index, ")"].concat()
 }

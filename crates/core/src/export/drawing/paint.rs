@@ -86,8 +86,7 @@ impl Theme {
             Colour::Glow => ["#dccbff", "#54409e"],
             Colour::Hue(index) => HUES[usize::from(index) % HUES.len()],
             Colour::Named(index) => NAMED[usize::from(index) % NAMED.len()],
-            // Ink, which also stands for any colour that has no value here.
-            _ => ["#141b33", "#e8ecf8"],
+            Colour::Ink => ["#141b33", "#e8ecf8"],
         })
     }
 }

@@ -92,7 +92,7 @@ impl Graph<'_> {
                 let client = &history.operation(from).client;
                 ("process", format!("The client {client} ran {first} before {second}."))
             }
-            _ => {
+            Reason::RealTime => {
                 let ended = history.time_scale.words(history.operation(from).last_us());
                 let began = history.time_scale.words(history.operation(to).asked_us);
                 let text = match ended == began {

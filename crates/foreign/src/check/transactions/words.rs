@@ -61,7 +61,9 @@ impl History<'_> {
         let key = self.key(step);
         match self.op(step) {
             MicroOp::Read { values, .. } => format!("read {} from key {key}", self.state(values)),
-            _ => format!("{} {} to key {key}", self.wrote(), self.written(step)),
+            MicroOp::Write { .. } => {
+                format!("{} {} to key {key}", self.wrote(), self.written(step))
+            }
         }
     }
 
@@ -86,7 +88,9 @@ impl History<'_> {
                     format!("read key {key} → {}", self.state(values))
                 }
                 MicroOp::Read { .. } => format!("read key {key}"),
-                _ => format!("{} {} to key {key}", self.write_noun(), self.written(step)),
+                MicroOp::Write { .. } => {
+                    format!("{} {} to key {key}", self.write_noun(), self.written(step))
+                }
             }
         };
         (0..self.transactions[transaction].ops.len()).map(line).collect::<Vec<_>>().join("\n")

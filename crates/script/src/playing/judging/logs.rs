@@ -16,7 +16,7 @@ fn written(command: LogCommand) -> String {
         LogCommand::Write(key, value) => format!("{key}={value}"),
         LogCommand::Configuration(_) => CONFIGURATION.to_owned(),
         LogCommand::Other(text) => text.as_str().to_owned(),
-        _ => NO_OP.to_owned(),
+        LogCommand::NoOp => NO_OP.to_owned(),
     }
 }
 
