@@ -21,8 +21,8 @@ fn at_step(scenario: &Scenario, step: usize) -> Session {
 
 /// The texts of a file, with a bar before and behind each.
 fn file(lines: &str, view: StoryViewKind) -> String {
-    let mut options = StoryOptions::default();
-    (options.view, options.size) = (view, Some(Point::new(2_400.0, 600.0)));
+    let options =
+        StoryOptions { view, size: Some(Point::new(2_400.0, 600.0)), ..StoryOptions::default() };
     let still = StoryDrawing::draw(&script(lines), options).expect(lines);
     let svg = still.svg(Theme::Light.into());
     let texts = svg.lines().filter_map(|line| line.strip_suffix("</text>")?.rsplit('>').next());
@@ -230,8 +230,11 @@ fn the_bar_of_a_leader_has_the_colour_of_its_term() {
 fn the_line_of_the_last_step_gets_no_row_of_its_own() {
     let scenario = script("raft A B C;A times out;write x=1 at A;write x=2 at A");
     for width in (70..90_u8).map(|tens| f32::from(tens) * 10.0) {
-        let mut options = StoryOptions::default();
-        (options.view, options.size) = (StoryViewKind::Sequence, Some(Point::new(width, 600.0)));
+        let options = StoryOptions {
+            view: StoryViewKind::Sequence,
+            size: Some(Point::new(width, 600.0)),
+            ..StoryOptions::default()
+        };
         let svg = StoryDrawing::draw(&scenario, options).unwrap().svg(Theme::Light.into());
         let texts = svg.lines().filter_map(|line| line.strip_suffix("</text>")?.rsplit('>').next());
         let texts = Vec::from_iter(texts);

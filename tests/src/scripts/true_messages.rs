@@ -28,8 +28,7 @@ fn picture(lines: &str, view: &str) -> Picture {
 }
 
 fn strip(scenario: &Scenario) -> String {
-    let mut options = StoryOptions::default();
-    options.size = Some(STAGE);
+    let options = StoryOptions { size: Some(STAGE), ..StoryOptions::default() };
     let svg = StoryDrawing::draw(scenario, options).unwrap().svg(Theme::Light.into());
     let texts = svg.lines().filter_map(|line| line.strip_suffix("</text>")?.rsplit('>').next());
     texts.collect::<Vec<_>>().join("|")

@@ -26,10 +26,7 @@ fn measured<const N: usize>(scenario: &Scenario, ids: [&str; N]) -> [Option<f64>
 }
 
 fn gossip(nodes: u32, fanout: u32, loss_percent: u32, direction: Direction) -> Gossip {
-    let mut gossip = Gossip::default();
-    (gossip.nodes, gossip.fanout) = (nodes, fanout);
-    (gossip.loss_percent, gossip.direction) = (loss_percent, direction);
-    gossip
+    Gossip { nodes, fanout, loss_percent, direction, ..Gossip::default() }
 }
 
 fn answer(gossip: Gossip) -> Finding {

@@ -131,8 +131,11 @@ impl UserAction {
         setting: faultline_lab::settings::Setting,
         before: Option<u64>,
     ) -> Option<Self> {
-        let mut choice = compare::Choice::default();
-        (choice.setting, choice.before) = (compare::setting_id(setting)?, before);
+        let choice = compare::Choice {
+            setting: compare::setting_id(setting)?,
+            before,
+            ..compare::Choice::default()
+        };
         Some(Self::Ask(Some(choice.question())))
     }
 

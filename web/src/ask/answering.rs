@@ -39,8 +39,8 @@ impl Search {
             Self::Inquiry(inquiry) => inquiry.advance(),
             Self::Preview(session) => (!session.work(EVENTS_PER_STEP)).then(|| preview(session)),
             Self::Refused(reason) => {
-                let mut answer = Answer::default();
-                answer.headline = words::plain("page-ask-no-answer");
+                let mut answer =
+                    Answer { headline: words::plain("page-ask-no-answer"), ..Answer::default() };
                 answer.reasons.push(reason.clone());
                 Some(answer)
             }
@@ -62,8 +62,7 @@ fn preview(session: &Session) -> Answer {
     milestones.truncate(MILESTONES_MAX);
     milestones.sort_by_key(|row| row.event);
     let rows = milestones.iter().flat_map(|row| session.events(row.event..row.event + 1));
-    let mut answer = Answer::default();
-    answer.steps = rows.map(|row| row.text).collect();
+    let mut answer = Answer { steps: rows.map(|row| row.text).collect(), ..Answer::default() };
     let is_idle = answer.steps.is_empty();
     answer.headline =
         words::plain(if is_idle { "page-ask-next-nothing" } else { "page-ask-next-run" });

@@ -51,13 +51,13 @@ impl Form {
 
     /// The numbers, or what is wrong with the first invalid one.
     pub(super) fn gossip(&self) -> Result<Gossip, String> {
-        let mut gossip = Gossip::default();
-        gossip.nodes = self.number(0)?;
-        gossip.fanout = self.number(1)?;
-        gossip.loss_percent = self.number(2)?;
-        gossip.round_ms = self.number(3)?;
-        gossip.direction = DIRECTIONS[self.direction].0;
-        Ok(gossip)
+        Ok(Gossip {
+            nodes: self.number(0)?,
+            fanout: self.number(1)?,
+            loss_percent: self.number(2)?,
+            round_ms: self.number(3)?,
+            direction: DIRECTIONS[self.direction].0,
+        })
     }
 
     fn number(&self, index: usize) -> Result<u32, String> {

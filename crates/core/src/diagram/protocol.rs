@@ -130,10 +130,11 @@ impl Protocol for Processes {
     /// The cards only name the nodes. The figure comes through the hooks in `entry.rs`.
     fn illustrate(moment: &Illustrated<'_, Self>) -> Illustration {
         let card = |name: &String| Card::new(Sign::SERVER, Some(Phrase::text(name.clone())));
-        let mut picture = Illustration::default();
-        picture.cards = moment.config.0.processes.iter().map(card).collect();
-        picture.figure_place = FigurePlace::Alone;
-        picture
+        Illustration {
+            cards: moment.config.0.processes.iter().map(card).collect(),
+            figure_place: FigurePlace::Alone,
+            ..Illustration::default()
+        }
     }
 }
 

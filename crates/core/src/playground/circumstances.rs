@@ -58,24 +58,26 @@ impl<'a> RunAt<'a> {
         let nodes = || world.members().iter().map(|member| member.id);
         let is_cut = |from, to| world.network().is_cut(from, to);
         let faults = self.faults();
-        let mut around = Circumstances::default();
-        around.down = nodes().filter(|node| world.condition(*node) == Condition::Down).collect();
-        around.paused =
-            nodes().filter(|node| world.condition(*node) == Condition::Paused).collect();
-        around.writing = nodes().filter(|node| world.writing(*node)).collect();
-        around.cuts = Some(&is_cut);
-        around.loses_messages = world.network().loses_messages();
-        around.holds_messages = world.network().holding();
-        around.is_settled = faults.last().is_none_or(|(fault, ..)| {
-            world.flights().all(|flight| flight.sent_by > *fault) && around.writing.is_empty()
+        let writing: Vec<_> = nodes().filter(|node| world.writing(*node)).collect();
+        let is_settled = faults.last().is_none_or(|(fault, ..)| {
+            world.flights().all(|flight| flight.sent_by > *fault) && writing.is_empty()
         });
-        around.faults = faults.iter().map(|(_, time, fault)| (*time, *fault)).collect();
-        around.last_request = past.requests().pop().filter(|_| !self.has_last_request_failed());
-        around.violations = self.violations().into_iter().map(|(_, violation)| violation).collect();
-        around.selected = self.selected;
-        around.has_clean_sides = world.network().cuts().is_empty();
-        around.readers_requests = self.readers_requests();
-        around.waiting_requests = self.waiting_requests().into_iter().map(|it| it.1).collect();
+        let mut around = Circumstances {
+            down: nodes().filter(|node| world.condition(*node) == Condition::Down).collect(),
+            paused: nodes().filter(|node| world.condition(*node) == Condition::Paused).collect(),
+            writing,
+            cuts: Some(&is_cut),
+            loses_messages: world.network().loses_messages(),
+            holds_messages: world.network().holding(),
+            is_settled,
+            faults: faults.iter().map(|(_, time, fault)| (*time, *fault)).collect(),
+            last_request: past.requests().pop().filter(|_| !self.has_last_request_failed()),
+            violations: self.violations().into_iter().map(|(_, violation)| violation).collect(),
+            selected: self.selected,
+            has_clean_sides: world.network().cuts().is_empty(),
+            readers_requests: self.readers_requests(),
+            waiting_requests: self.waiting_requests().into_iter().map(|it| it.1).collect(),
+        };
         question(narrator, &past, &mut around)
     }
 
@@ -99,10 +101,12 @@ impl<'a> RunAt<'a> {
     /// The violations with their events, the oldest first.
     pub(super) fn violations(self) -> Vec<(u32, PastViolation)> {
         let violation = |(event, record): (u32, &Record)| {
-            let mut violation = PastViolation::default();
-            violation.time = record.time;
-            violation.property = record.subkind();
-            violation.witnesses = witnesses(self.play, record);
+            let mut violation = PastViolation {
+                time: record.time,
+                property: record.subkind(),
+                witnesses: witnesses(self.play, record),
+                ..PastViolation::default()
+            };
             let arguments = self.play.run.log().note(record).map(|note| note.args);
             if let Some([Value::Number(place), ..]) = arguments {
                 violation.place = place;

@@ -130,8 +130,10 @@ fn boxes(cards: &mut [Card]) -> Graph {
 
 /// The badge, the strip if the protocol has one, and two lines for votes and marks.
 fn card_of(run: &ShownRun<'_>, node: &SceneNode) -> Card {
-    let mut card = Card::default();
-    card.sign = (node.role.shape == RoleShape::Crowned).then_some(Sign::CROWN);
+    let mut card = Card {
+        sign: (node.role.shape == RoleShape::Crowned).then_some(Sign::CROWN),
+        ..Card::default()
+    };
     let remark = |label| Row::new(Phrase::text(label), Content::Blank);
     if let Some(number) = node.badge {
         let badge = run.say_if_known(&[run.protocol.id, "badge"], &[("number", number.into())]);

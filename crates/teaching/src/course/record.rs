@@ -122,9 +122,7 @@ impl TryFrom<Value> for StoredSolution {
     fn try_from(value: Value) -> Result<Self, Error> {
         let WrittenSolution { version, edition, inputs, moment } =
             read(&read_step_keys(&value)?.unwrap_or(value))?;
-        let mut solution = Solution::default();
-        (solution.interventions, solution.moment) = (inputs, moment);
-        Ok(Self::new(version, edition, solution))
+        Ok(Self::new(version, edition, Solution { interventions: inputs, moment }))
     }
 }
 

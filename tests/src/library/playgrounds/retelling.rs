@@ -24,8 +24,7 @@ pub(super) fn captions(story: &Scenario) -> String {
 }
 
 pub(super) fn drawn(story: &Scenario, view: StoryViewKind) -> String {
-    let mut options = StoryOptions::default();
-    options.view = view;
+    let options = StoryOptions { view, ..StoryOptions::default() };
     StoryDrawing::draw(story, options).expect("it can be drawn").svg(Theme::Light.into())
 }
 

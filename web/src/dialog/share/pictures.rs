@@ -52,8 +52,7 @@ pub(super) fn StoryForm(props: &RunProps) -> Html {
     let (view, _, suffix) = PANELS[*panels];
     let (view, suffix) =
         if is_strip { (view, suffix) } else { (StoryViewKind::Sequence, ".sequence") };
-    let mut options = StoryOptions::default();
-    options.view = view;
+    let options = StoryOptions { view, ..StoryOptions::default() };
     let still = use_made(view, async move {
         let story = run.story().await?;
         (documents::load().await?.story)(story, options).await

@@ -21,8 +21,7 @@ pub(crate) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let units = moment.config.unit_ids();
     let (urgent, others) = units.split_at(units.len() / 2);
 
-    let mut picture = Illustration::default();
-    picture.cards = vec![bus_card(bus)];
+    let mut picture = Illustration { cards: vec![bus_card(bus)], ..Illustration::default() };
     picture.cards.extend(units.iter().map(|unit| unit_card(moment, bus, *unit)));
     picture.traces = Some(units.iter().map(|unit| wire(moment, bus, *unit)).collect());
     picture.structure = Structure::Tiers(vec![urgent.into(), vec![BUS], others.into()]);

@@ -52,12 +52,13 @@ fn graph(moment: &Illustrated<'_, Echo>) -> Illustration {
             None => Trace::arrow(id, neighbour, Tint::Quiet),
         }
     };
-    let mut picture = Illustration::default();
-    picture.cards = moment.nodes().map(|(member, _, disk)| card(moment, member.id, disk)).collect();
-    picture.traces = Some(moment.node_ids().into_iter().map(link).collect());
-    picture.structure = Structure::Ring;
-    picture.graph = Some(Graph::of_boxes(2));
-    picture
+    Illustration {
+        cards: moment.nodes().map(|(member, _, disk)| card(moment, member.id, disk)).collect(),
+        traces: Some(moment.node_ids().into_iter().map(link).collect()),
+        structure: Structure::Ring,
+        graph: Some(Graph::of_boxes(2)),
+        ..Illustration::default()
+    }
 }
 
 /// Rows may come and go. `showing` highlights one when a sentence claims its field.

@@ -9,8 +9,7 @@ use faultline_kernel::{NodeId, Time};
 
 /// A picture of these cards and a figure.
 pub(crate) fn with_figure(cards: Vec<Card>, figure: Figure, place: FigurePlace) -> Illustration {
-    let mut picture = Illustration::default();
-    picture.cards = cards;
+    let mut picture = Illustration { cards, ..Illustration::default() };
     show(&mut picture, figure, place);
     picture
 }
@@ -30,11 +29,7 @@ pub(crate) fn fix_places(picture: &mut Illustration, places: Vec<[u8; 2]>) {
 
 /// A disc, whose look the legend explains with this status.
 pub(crate) fn disc(status: Phrase, tint: Tint, is_filled: bool) -> Card {
-    let mut card = Card::default();
-    card.status = Some(status);
-    card.tint = Some(tint);
-    card.is_filled = is_filled;
-    card
+    Card { status: Some(status), tint: Some(tint), is_filled, ..Card::default() }
 }
 
 /// Each look that these discs have, with its status as its meaning.

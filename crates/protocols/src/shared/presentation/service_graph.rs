@@ -18,12 +18,13 @@ pub(crate) fn linked(
 ) -> Illustration {
     // A view may give one box more lines, and the others must not grow with it.
     cards.iter_mut().for_each(|card| card.box_lines = card.box_lines.or(graph.box_lines));
-    let mut picture = Illustration::default();
-    picture.cards = cards;
-    picture.traces = Some(links);
-    picture.structure = structure;
-    picture.graph = Some(graph);
-    picture
+    Illustration {
+        cards,
+        traces: Some(links),
+        structure,
+        graph: Some(graph),
+        ..Illustration::default()
+    }
 }
 
 /// Shortens the boxes of all other nodes to their first line, because a figure says the rest.

@@ -22,8 +22,7 @@ pub(crate) fn group_graph(
 ) -> Illustration {
     let mut graph = graph.needing(1, vec![group.view_service()]);
     graph.routine = Some(Phrase::new("ping"));
-    let mut picture = Illustration::default();
-    picture.cards = servers;
+    let mut picture = Illustration { cards: servers, ..Illustration::default() };
     picture.cards.push(service_card(group, view));
     let watches = |server| Trace::line(group.view_service(), server);
     picture.traces = Some(view.servers().map(watches).collect());

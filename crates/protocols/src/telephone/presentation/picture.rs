@@ -27,12 +27,14 @@ pub(crate) fn illustrate(moment: &Moment<'_>) -> Illustration {
     graph.routine = Some(Phrase::new("voice"));
     let links = phones.iter().flat_map(|phone| CELLS.map(|cell| link(moment, *phone, cell)));
 
-    let mut picture = Illustration::default();
-    picture.cards = moment.nodes().map(|(member, node, ())| card(moment, member, node)).collect();
-    picture.traces = Some(links.flatten().collect());
-    picture.structure = Structure::Tiers(vec![vec![CELLS[0]], phones, vec![CELLS[1]]]);
-    picture.has_quiet_clients = true;
-    picture.graph = Some(graph);
+    let picture = Illustration {
+        cards: moment.nodes().map(|(member, node, ())| card(moment, member, node)).collect(),
+        traces: Some(links.flatten().collect()),
+        structure: Structure::Tiers(vec![vec![CELLS[0]], phones, vec![CELLS[1]]]),
+        has_quiet_clients: true,
+        graph: Some(graph),
+        ..Illustration::default()
+    };
     with_traffic(picture)
 }
 

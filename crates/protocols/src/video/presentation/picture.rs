@@ -30,12 +30,14 @@ pub(crate) fn illustrate(moment: &Moment<'_>) -> Illustration {
     server.box_lines = Some(0);
     let mut graph = Graph::of_boxes(3).needing(1, vec![SERVER]);
     graph.routine = Some(Phrase::new("requests"));
-    let mut picture = Illustration::default();
-    picture.cards = vec![server, player_card(moment)];
-    picture.graph = Some(graph);
-    picture.structure = Structure::Tiers(vec![vec![SERVER], vec![PLAYER]]);
-    picture.figure = Some(Figure::Chart(buffer_chart(moment)));
-    picture.figure_place = FigurePlace::Below(CHART_SHARE);
+    let picture = Illustration {
+        cards: vec![server, player_card(moment)],
+        graph: Some(graph),
+        structure: Structure::Tiers(vec![vec![SERVER], vec![PLAYER]]),
+        figure: Some(Figure::Chart(buffer_chart(moment))),
+        figure_place: FigurePlace::Below(CHART_SHARE),
+        ..Illustration::default()
+    };
     with_traffic(picture)
 }
 

@@ -35,10 +35,11 @@ pub(super) fn picture(moment: &Moment<'_>, keys: &[Key]) -> Illustration {
     let mut graph = Graph::of_boxes(2);
     graph.count = SideCount::Nodes(versions.map(|item| value(item) == current).collect());
     graph.routine = Some(Phrase::new("routine"));
-    let mut picture = Illustration::default();
-    picture.cards = sites.iter().map(|site| card(moment, *site, key, &times)).collect();
-    picture.graph = Some(graph);
-    picture
+    Illustration {
+        cards: sites.iter().map(|site| card(moment, *site, key, &times)).collect(),
+        graph: Some(graph),
+        ..Illustration::default()
+    }
 }
 
 /// Says which clocks are wrong, since their times decide between versions.

@@ -21,12 +21,15 @@ pub(super) fn picture(moment: &Moment<'_>, miners: &[Miner<'_>], tree: &Tree) ->
     let mut graph = Graph::of_boxes(2).needing(1, moment.node_ids());
     graph.key =
         vec![labelled("on-longest", Tint::Plain, true), labelled("on-branch", Tint::Plain, false)];
-    let mut picture = Illustration::default();
-    picture.cards =
-        miners.iter().map(|miner| card(moment, miner, longest.unwrap_or(miner), tree)).collect();
-    picture.structure = Structure::Ring;
-    picture.graph = Some(graph);
-    picture
+    Illustration {
+        cards: miners
+            .iter()
+            .map(|miner| card(moment, miner, longest.unwrap_or(miner), tree))
+            .collect(),
+        structure: Structure::Ring,
+        graph: Some(graph),
+        ..Illustration::default()
+    }
 }
 
 /// A miner has the colour of the block on which it builds.

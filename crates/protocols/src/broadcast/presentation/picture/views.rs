@@ -45,8 +45,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         }
     }
     // No broadcast plays a part here, so the discs have other meanings than in the graph.
-    let mut graph = Graph::default();
-    graph.key = key_of_discs(&picture.cards);
+    let graph = Graph { key: key_of_discs(&picture.cards), ..Graph::default() };
     picture.graph = Some(graph);
     picture.traces = Some(links);
     picture.has_much_traffic = true;

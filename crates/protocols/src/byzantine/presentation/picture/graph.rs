@@ -20,12 +20,13 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
     if !moment.config.signed {
         graph.key.push(labelled("counts-as-retreat", tint(Order::Retreat), false));
     }
-    let mut picture = Illustration::default();
-    picture.cards = moment.node_ids().into_iter().map(|me| card(moment, me)).collect();
-    picture.structure = Structure::Ring;
-    picture.has_quiet_clients = true;
-    picture.graph = Some(graph);
-    picture
+    Illustration {
+        cards: moment.node_ids().into_iter().map(|me| card(moment, me)).collect(),
+        structure: Structure::Ring,
+        has_quiet_clients: true,
+        graph: Some(graph),
+        ..Illustration::default()
+    }
 }
 
 fn card(moment: &Moment<'_>, me: NodeId) -> Card {

@@ -20,10 +20,12 @@ const LARGE_ERROR: Span = Span::millis(10);
 
 /// The servers with their clocks, and with a line for what a view adds.
 pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
-    let mut picture = Illustration::default();
-    picture.cards = moment.node_ids().into_iter().map(|server| card(moment, server)).collect();
-    picture.has_quiet_clients = true;
-    picture.stamp_field = Some(deciding(moment.config.order, CLOCKS));
+    let mut picture = Illustration {
+        cards: moment.node_ids().into_iter().map(|server| card(moment, server)).collect(),
+        has_quiet_clients: true,
+        stamp_field: Some(deciding(moment.config.order, CLOCKS)),
+        ..Illustration::default()
+    };
     // The heading of a side is about posts. If it came with the first one, the nodes would move.
     let (graph, sets_clocks) = (Graph::of_boxes(2), moment.config.sync_interval.is_some());
     picture.graph = Some(if sets_clocks { graph } else { graph.needing(1, moment.node_ids()) });

@@ -32,11 +32,12 @@ pub(super) fn picture(moment: &Moment<'_>, observer: NodeId) -> Illustration {
 
 /// Boxes that say only whom their nodes suspect.
 pub(super) fn nodes(moment: &Moment<'_>) -> Illustration {
-    let mut picture = Illustration::default();
-    picture.cards = moment.members.iter().map(|member| card(moment, member.id)).collect();
-    picture.structure = Structure::Ring;
-    picture.graph = Some(Graph::of_boxes(1));
-    picture
+    Illustration {
+        cards: moment.members.iter().map(|member| card(moment, member.id)).collect(),
+        structure: Structure::Ring,
+        graph: Some(Graph::of_boxes(1)),
+        ..Illustration::default()
+    }
 }
 
 fn card(moment: &Moment<'_>, id: NodeId) -> Card {

@@ -13,13 +13,12 @@ use faultline_kernel::illustration::{
 
 /// The nodes as discs.
 pub(super) fn nodes(moment: &Moment<'_>, search: Option<&Search>) -> Illustration {
-    let mut picture = Illustration::default();
-    picture.cards = moment.members.iter().map(|member| card(moment, member.id, search)).collect();
-    let mut graph = Graph::default();
-    graph.keeps_places = true;
-    picture.graph = Some(graph);
-    picture.has_much_traffic = true;
-    picture
+    Illustration {
+        cards: moment.members.iter().map(|member| card(moment, member.id, search)).collect(),
+        graph: Some(Graph { keeps_places: true, ..Graph::default() }),
+        has_much_traffic: true,
+        ..Illustration::default()
+    }
 }
 
 fn card(moment: &Moment<'_>, id: NodeId, search: Option<&Search>) -> Card {

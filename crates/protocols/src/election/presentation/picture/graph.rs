@@ -12,10 +12,12 @@ use faultline_kernel::illustration::{
 
 pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
     let (config, servers, deeds) = (moment.config, moment.node_ids(), ring::deeds(moment));
-    let mut picture = Illustration::default();
-    picture.cards = servers.iter().map(|me| card(moment, *me, &deeds)).collect();
-    picture.structure = Structure::Ring;
-    picture.has_quiet_clients = true;
+    let mut picture = Illustration {
+        cards: servers.iter().map(|me| card(moment, *me, &deeds)).collect(),
+        structure: Structure::Ring,
+        has_quiet_clients: true,
+        ..Illustration::default()
+    };
     let arrow = |&me: &NodeId| match config.algorithm {
         Algorithm::Ring => Some(Trace::arrow(me, config.after(me, 1), Tint::Quiet)),
         Algorithm::Bully => {

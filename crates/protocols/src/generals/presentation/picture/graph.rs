@@ -11,12 +11,13 @@ use faultline_kernel::illustration::{
 
 pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
     let (generals, sendings) = (moment.node_ids(), latest_sendings(moment));
-    let mut picture = Illustration::default();
-    picture.cards = generals.iter().map(|me| card(moment, *me, &sendings)).collect();
-    picture.structure = Structure::Places(vec![[0, 0], [2, 0]]);
-    picture.has_quiet_clients = true;
-    picture.graph = Some(Graph::of_boxes(3).needing(generals.len(), generals));
-    picture
+    Illustration {
+        cards: generals.iter().map(|me| card(moment, *me, &sendings)).collect(),
+        structure: Structure::Places(vec![[0, 0], [2, 0]]),
+        has_quiet_clients: true,
+        graph: Some(Graph::of_boxes(3).needing(generals.len(), generals)),
+        ..Illustration::default()
+    }
 }
 
 /// How long it is until the attack.

@@ -18,8 +18,10 @@ use faultline_kernel::illustration::{
 const CELLS_MAX: usize = 8;
 
 pub(super) fn picture(moment: &Moment<'_>, journal: &Journal<'_>) -> Illustration {
-    let mut picture = Illustration::default();
-    picture.cards = moment.node_ids().into_iter().map(|server| card(journal, server)).collect();
+    let mut picture = Illustration {
+        cards: moment.node_ids().into_iter().map(|server| card(journal, server)).collect(),
+        ..Illustration::default()
+    };
     let mut graph = Graph::of_boxes(3);
     graph.routine = Some(Phrase::new("routine"));
     picture.graph = Some(match moment.config.order {

@@ -49,9 +49,10 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
 
 /// The servers, with lines for so many rows below their roles.
 pub(super) fn of_servers(moment: &Moment<'_>, rows: u8) -> Illustration {
-    let mut picture = Illustration::default();
-    picture.cards =
-        moment.nodes().map(|(it, node, disk)| card(moment, it.id, node, disk)).collect();
+    let mut picture = Illustration {
+        cards: moment.nodes().map(|(it, node, disk)| card(moment, it.id, node, disk)).collect(),
+        ..Illustration::default()
+    };
     let to_leader =
         moment.nodes().filter_map(|(member, node, _)| Some(Trace::line(node?.leader?, member.id)));
     picture.traces = Some(to_leader.filter(|line| line.from != line.to).collect());

@@ -9,10 +9,12 @@ use faultline_kernel::illustration::{Graph, Illustration, Phrase, Tint, Trace};
 
 pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
     let (config, servers) = (moment.config, moment.node_ids());
-    let mut picture = Illustration::default();
-    picture.cards = servers.iter().map(|server| cards::card(moment, *server)).collect();
-    picture.has_quiet_clients = true;
-    picture.traces = Some(traces(moment));
+    let mut picture = Illustration {
+        cards: servers.iter().map(|server| cards::card(moment, *server)).collect(),
+        has_quiet_clients: true,
+        traces: Some(traces(moment)),
+        ..Illustration::default()
+    };
 
     let mut graph = Graph::of_boxes(2);
     picture.graph = Some(match config.algorithm {

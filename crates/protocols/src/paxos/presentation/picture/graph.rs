@@ -27,10 +27,11 @@ pub(super) fn nodes(moment: &Moment<'_>, ballots: &Ballots) -> Illustration {
         moment.nodes().filter_map(|(member, node, _)| node?.proposal().map(|_| member.id));
     let mut graph = Graph::of_boxes(2);
     graph.count = side_count(&ballots.acceptors, quorums, proposing);
-    let mut picture = Illustration::default();
-    picture.cards = moment.members.iter().map(|member| card(moment, ballots, member.id)).collect();
-    picture.graph = Some(graph);
-    picture
+    Illustration {
+        cards: moment.members.iter().map(|member| card(moment, ballots, member.id)).collect(),
+        graph: Some(graph),
+        ..Illustration::default()
+    }
 }
 
 /// The same with a third line for each proposer, for the report that binds it.

@@ -25,8 +25,10 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
         true => replica_card(config, member.id, replica(moment, member.id).unwrap_or(&unused)),
         false => client_card(moment, member),
     };
-    let mut picture = Illustration::default();
-    picture.cards = moment.members.iter().map(card).collect();
+    let mut picture = Illustration {
+        cards: moment.members.iter().map(card).collect(),
+        ..Illustration::default()
+    };
     let replicas = (0..config.replicas()).map(NodeId).collect();
     let mut graph = Graph::of_boxes(2).needing(config.quorum(), replicas);
     graph.key = vec![

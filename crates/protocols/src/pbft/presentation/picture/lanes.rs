@@ -47,8 +47,7 @@ enum Phase {
 /// would hide them, so the bands stand for it.
 pub(super) fn add_requests(picture: &mut Illustration, moment: &Moment<'_>) {
     let notes = latest(moment.notes(&NOTES));
-    let mut lanes = Lanes::default();
-    lanes.bands = phases(&notes);
+    let mut lanes = Lanes { bands: phases(&notes), ..Lanes::default() };
     for band in lanes.bands.iter_mut().filter(|band| band.tint != Tint::Warning) {
         band.tint = Tint::Plain;
     }
@@ -63,9 +62,8 @@ pub(super) fn add_last_request(picture: &mut Illustration, moment: &Moment<'_>) 
     let notes = latest(moment.notes(&NOTES));
     let notes = &notes[notes.iter().rposition(|note| note.kind == note::ASKS).unwrap_or(0)..];
     let age = notes.first().map_or(Span::ZERO, |first| moment.now.since(first.time));
-    let mut lanes = Lanes::default();
-    lanes.window = Some(age.max(WINDOW_MIN));
-    lanes.bands = phases(notes);
+    let mut lanes =
+        Lanes { window: Some(age.max(WINDOW_MIN)), bands: phases(notes), ..Lanes::default() };
     // Below the first lane, the word for an execution would lie on the replies.
     let uppermost = notes.iter().filter(|it| it.kind == note::EXECUTES).map(|it| it.node).min();
     for &Noted { node, time, kind, .. } in notes {

@@ -31,8 +31,10 @@ pub(super) fn of_servers(moment: &Moment<'_>, rows: u8) -> Illustration {
     graph.ring = Some(Phrase::new("election-timer"));
     graph.routine = Some(Phrase::new("heartbeat"));
 
-    let mut picture = Illustration::default();
-    picture.cards = moment.members.iter().map(|member| card(moment, member.id)).collect();
+    let mut picture = Illustration {
+        cards: moment.members.iter().map(|member| card(moment, member.id)).collect(),
+        ..Illustration::default()
+    };
     let to_leader = running(moment).filter_map(|it| Some(Trace::line(it.node.leader?, it.id)));
     picture.traces = Some(to_leader.collect());
     picture.hue_field = Some("term");

@@ -28,16 +28,21 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
 
 /// The sites, with a quiet arrow to each from the one that told it.
 pub(super) fn nodes(moment: &Moment<'_>) -> Illustration {
-    let mut graph = Graph::default();
-    graph.key = [State::Susceptible, State::Infective, State::Removed].map(look).into();
-    graph.ring = (!moment.config.coin && moment.config.k > 1).then(|| {
-        let id = if moment.config.blind { "stops-after-rounds" } else { "stops-after-contacts" };
-        Phrase::new(id).with("count", moment.config.k)
-    });
-    graph.count = SideCount::Nodes(knowing(moment));
+    let graph = Graph {
+        key: [State::Susceptible, State::Infective, State::Removed].map(look).into(),
+        ring: (!moment.config.coin && moment.config.k > 1).then(|| {
+            let id =
+                if moment.config.blind { "stops-after-rounds" } else { "stops-after-contacts" };
+            Phrase::new(id).with("count", moment.config.k)
+        }),
+        count: SideCount::Nodes(knowing(moment)),
+        ..Graph::default()
+    };
 
-    let mut picture = Illustration::default();
-    picture.cards = moment.nodes().map(|(_, node, disk)| card(moment, node, disk)).collect();
+    let mut picture = Illustration {
+        cards: moment.nodes().map(|(_, node, disk)| card(moment, node, disk)).collect(),
+        ..Illustration::default()
+    };
     for site in absent_nodes(moment) {
         picture.cards[site.index()].is_absent = true;
     }
