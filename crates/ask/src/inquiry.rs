@@ -5,7 +5,7 @@ use crate::cluster_size::{AnySize, exact_solver};
 use crate::situation::{Situation, State};
 use crate::texts::{list, text};
 use crate::{paxos, raft};
-use faultline_core::{Error, Scenario, internal};
+use faultline_core::{Error, Scenario};
 
 /// For how many slices a start is examined. A run does not wait for a long search.
 const START_SLICES: usize = 20;
@@ -86,7 +86,7 @@ pub fn start_warning(scenario: &Scenario) -> Option<StartWarning> {
         return None;
     }
     let written = Situation::from_scenario(scenario).ok()?;
-    let mut switches = internal::knobs_of(scenario).ok()?.iter().filter(|it| it.breaks.is_some());
+    let mut switches = scenario.protocol_knobs().ok()?.iter().filter(|it| it.breaks.is_some());
     if switches.any(|knob| scenario.config.get(knob.id).is_some_and(|it| *it != knob.default)) {
         return None;
     }

@@ -3,7 +3,7 @@
 //! Every message takes the same time, and no timer runs out by itself. So the messages move in
 //! hops, and the story needs inputs only for timeouts, requests and faults.
 
-use faultline_core::{HeadlessRun, Input, Scenario, Step, internal};
+use faultline_core::{HeadlessRun, Input, Scenario, Step};
 use faultline_kernel::{NodeId, Span, Time, Unit, Value};
 use faultline_sim::{FlightStatus, FlightView, MessageId, ScheduledInput, World};
 
@@ -34,7 +34,7 @@ impl Player {
     pub(crate) fn new(start: &Scenario) -> Option<Self> {
         let mut story = start.clone();
         story.network.latency_us = [HOP.0; 2];
-        for knob in internal::knobs_of(start).ok()? {
+        for knob in start.protocol_knobs().ok()? {
             if knob.unit == Unit::Millis && knob.default > 0 {
                 story.config.insert(knob.id.to_owned(), knob.max);
             }
@@ -46,7 +46,7 @@ impl Player {
     }
 
     pub(crate) fn world(&self) -> &World {
-        internal::world(&self.run)
+        self.run.world()
     }
 
     /// A field of a node, as its details list it.
@@ -63,7 +63,7 @@ impl Player {
 
     fn act_now(&mut self, input: Input) -> Option<()> {
         self.run.play_until(self.now - Span(1));
-        internal::intervene(&mut self.run, self.now, &input).ok()?;
+        self.run.intervene(self.now, &input).ok()?;
         self.story.inputs.push(ScheduledInput { at: self.now, after: None, input });
         Some(())
     }
@@ -136,7 +136,7 @@ impl Player {
     }
 
     pub(crate) fn finish(mut self) -> Option<Scenario> {
-        internal::point_at_nodes(&mut self.story, &self.pointers);
+        self.story.point_at_nodes(&self.pointers);
         self.story.checked().ok()
     }
 }

@@ -9,10 +9,10 @@ use crate::scenario_source;
 use faultline_lab::ask::{
     Answer, Column, Inquiry, Place, Question, Reading, Row, Situation, Verdict,
 };
-use faultline_lab::internal::{find_name, is_same_name, world};
 use faultline_lab::{
     HeadlessRun, NodeId, Scenario, Time, decode_text, link, nearest_first, protocols, script,
 };
+use faultline_lab::{find_name, is_same_name};
 use lexopt::{Arg, Parser, ValueExt};
 use serde_json::{Value, json};
 
@@ -216,7 +216,7 @@ fn of_scenario(scenario: &Scenario, at: Option<Time>) -> Result<Situation, CliEr
     if !run.play_until(time) {
         return Err(CliError::bad_input("--at: the run reaches its maximum length before that"));
     }
-    Ok(Situation::from_world(scenario, world(&run))?)
+    Ok(Situation::from_world(scenario, run.world())?)
 }
 
 fn focus(rows: &[Row], node: Option<&str>, index: Option<u64>) -> Result<Option<Place>, CliError> {

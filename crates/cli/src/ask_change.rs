@@ -2,7 +2,7 @@
 
 use crate::out::{CliError, ExitStatus, Out};
 use faultline_lab::ask::changes::{self, Change, Finding, Inquiry};
-use faultline_lab::internal::library::with_protocol_id;
+use faultline_lab::sources::library::with_protocol_id;
 use faultline_lab::{Scenario, link};
 use serde_json::{Value, json};
 

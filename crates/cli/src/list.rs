@@ -1,8 +1,8 @@
 //! `faultline list`.
 
 use crate::out::{CliError, ExitStatus, Out, unexpected};
-use faultline_lab::internal::library::aliases;
 use faultline_lab::metrics::MetricDescription;
+use faultline_lab::sources::library::aliases;
 use faultline_lab::{KnobListing, ProtocolListing, SwarmSupport, choices, is_listed, listing};
 use lexopt::{Arg, Parser};
 use serde::Serialize;

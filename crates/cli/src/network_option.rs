@@ -2,7 +2,7 @@
 
 use crate::option_values::text;
 use crate::out::CliError;
-use faultline_lab::internal::amounts;
+use faultline_lab::amounts;
 use faultline_lab::{Scenario, ScopedNetwork};
 use lexopt::Parser;
 use serde_json::{Map, Value, json};

@@ -1,7 +1,7 @@
 //! Reads the values of options.
 
 use crate::out::{CliError, print_to_stderr};
-use faultline_lab::internal::amounts;
+use faultline_lab::amounts;
 use faultline_lab::scenario::TIME_MAX;
 use faultline_lab::{Error, Scenario, Time, read_knob};
 use lexopt::{Parser, ValueExt};

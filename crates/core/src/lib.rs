@@ -7,11 +7,11 @@
 #![forbid(unsafe_code)]
 
 // A folder imports only those before it: see “Layers” in the README.
-mod base;
+pub mod base;
 mod catalogue;
 pub mod scenario;
-mod sources;
-mod run;
+pub mod sources;
+pub mod run;
 pub mod picture;
 mod session;
 mod forms;
@@ -29,7 +29,6 @@ pub mod code;
 pub mod recording;
 pub mod diagram;
 pub mod writing;
-pub mod internal;
 
 pub use analysis::before_and_after;
 pub use analysis::compare;
@@ -56,7 +55,7 @@ pub use analysis::client_history::ClientLine;
 pub use analysis::client_operations::{ClientOperation, Linearizability, OperationResult};
 pub use analysis::comparison::{Cost, UnlikeEntry};
 pub use analysis::other_protocol::UnderOtherProtocol;
-pub use base::error::{Error, PathStep};
+pub use base::error::{Error, PathStep, quoted};
 pub use base::json_values::Input;
 pub use base::panels_and_rows::{
     Action, BranchRow, EventRow, FieldRow, LibraryRow, MarkLevel, MessagePanel, NodePanel,
@@ -68,8 +67,9 @@ pub use base::scene::{
     SceneNode,
 };
 pub use base::text_encoding::{decode_text, likely_encoding};
+pub use base::typography::{find_name, is_dash, is_invisible, is_same_name};
 pub use base::unknown_names::nearest_first;
-pub use catalogue::protocol_catalogue::load as load_protocol;
+pub use catalogue::protocol_catalogue::{known_protocol, load as load_protocol};
 pub use export::catalogue_listing::{
     KnobListing, PropertyListing, ProtocolListing, ScenarioListing, SwarmSupport, listing,
 };
@@ -81,6 +81,7 @@ pub use faultline_kernel::{
     CellState, Damage, DamageRefusal, DamageValue, ExchangeRole, MessageKind, MessageShape, NodeId,
     RoleKind, RoleShape, Span, StoredIn, StripCell, Time, VoteCount,
 };
+pub use faultline_script::amounts;
 pub use faultline_sim::swarm::TimeModel;
 pub use faultline_sim::{Bandwidth, LINK_KBPS_MAX, LINK_QUEUE_MAX};
 pub use faultline_sim::{ClientId, Counting, Party, ScheduledInput};
@@ -97,6 +98,7 @@ pub use run::positions::difference_to_saved_run;
 pub use run::scene_clients::{RequestState, SceneClient};
 pub use scenario::scoped_network::{OVERRIDES_MAX, ScopedNetwork};
 pub use scenario::staging::Staging;
+pub use scenario::stored_positions::{read_step_keys, write_step_keys};
 pub use scenario::story::exercise::{Exercise, Goal};
 pub use scenario::story::pointer::Pointer;
 pub use scenario::story::{PossibleOutcome, Question, Step};
@@ -119,5 +121,5 @@ pub use sources::library::{
     library_with_takeaways, missing_protocol, missing_protocol_in_json, protocol_count,
     protocol_title, protocols, rows as library, scenario as library_scenario,
 };
-pub use sources::scenario_file::ScenarioFile;
-pub use sources::scenario_file::values::{read_knob, read_span};
+pub use sources::scenario_file::values::{read_knob, read_span, switch, whole_number};
+pub use sources::scenario_file::{ScenarioFile, plain_key};

@@ -15,7 +15,7 @@ use crate::swarm::SwarmSession;
 use crate::{Scenario, TimeScale};
 use faultline_foreign::STEP_US;
 use faultline_kernel::{CellState, NodeId, ProtocolInfo, RoleShape, Span, StripCell, Time};
-use faultline_picture::internal::side_after;
+use faultline_picture::side_after;
 use faultline_sim::{Input, MarkLevel, Record};
 use std::ops::RangeInclusive;
 

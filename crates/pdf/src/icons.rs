@@ -37,7 +37,7 @@ mod tests {
     #[test]
     fn every_element_of_every_icon_has_an_outline_within_the_grid() {
         let grid = Rect::new(0.0, 0.0, SIZE.into(), SIZE.into());
-        for elements in faultline_picture::internal::all_icons() {
+        for elements in faultline_picture::all_icons() {
             assert!(outlines(elements).count() > 0, "{elements}");
             for outline in outlines(elements) {
                 let bounds = outline.expect(elements).bounding_box();

@@ -2,7 +2,6 @@
 
 use crate::Typesetter;
 use faultline_core::picture::{Font, Rect};
-use faultline_picture::internal::text_width;
 use pdf_writer::{Content, Name, Pdf, Ref, Str};
 use std::collections::BTreeSet;
 use yore::code_pages::CP1252;
@@ -88,7 +87,7 @@ impl Typesetter for StandardFonts {
             })
         };
         let glyphs: Vec<(Typeface, u8)> = visible(text).map(encode).collect();
-        let stretch = rect.size().x / text_width(font, text).max(1.0);
+        let stretch = rect.size().x / font.width(text).max(1.0);
         let baseline = rect.centre().y + font.size * BASELINE;
         content.begin_text().set_text_matrix([stretch, 0.0, 0.0, -1.0, rect.left, baseline]);
         for part in glyphs.chunk_by(|(one, _), (other, _)| one == other) {

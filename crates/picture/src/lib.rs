@@ -32,11 +32,40 @@ pub mod lower_views;
 mod plan;
 mod stage;
 pub mod partition;
-pub mod internal;
 
 pub use base::font::{FONT_FAMILY, Font};
 pub use base::geometry::{Point, Rect};
+pub use base::icons::all_icons;
+pub use base::numbers::decimal;
+pub use base::scripts::{count_words, is_ideographic};
 pub use base::shapes::{COLOUR_NAMES, CardPart, Colour, Mark, Paint, Picture, Shape, Subject};
+pub use base::text_line::{TextLine, is_right_to_left, line_of};
+pub use caption::with_caption;
+pub use figure::Drawn;
+pub use graph::message_words::last_of_batch;
+pub use graph::table::graph_table;
+pub use input::clients::{
+    Answer, ClientEvent, ClientEventKind, Exchange, Request, RequestState, SceneClient,
+};
+pub use input::declaration::Declaration;
+pub use input::direction::{Direction, PLACE_MAX, Remark, Step, StoryPosition, WordsPlace};
 pub use input::explanation::Explanation;
+pub use input::hidden::{
+    HIDDEN_BRIEF, HIDDEN_FIELD, HIDDEN_LABEL, HIDDEN_MESSAGE, Hidden, KEPT_LANE,
+};
+pub use input::labels::Labels;
+pub use input::scene::{
+    Countdown, CutLink, LinkKind, MessageState, Moment, QUEUE_AT, Scene, SceneMessage, SceneNode,
+};
+pub use input::shown_run::{ShownRun, Site, Violation};
+pub use input::source::{
+    Argument, Carried, Ending, History, Incident, IncidentKind, Relatives, Sending, Source,
+    Statement, StatementKind,
+};
+pub use input::space_time::{Arrow, ArrowEnd, EventMark, NodeSegment, SpaceTime, side_after};
+pub use input::target::{Part, Place, Target};
 pub use pointing::listing::PossibleTarget;
+pub use pointing::listing::possible_targets;
+pub use signs::wall_paint;
 pub use stage::{SIZE_MAX, SIZE_MIN};
+pub use stage::{complete, declare, lay_out};

@@ -39,7 +39,8 @@ pub(crate) fn participation_sign(participation: Participation) -> Option<&'stati
 }
 
 /// The paint of a partition, in every picture.
-pub(crate) fn wall_paint() -> Paint {
+#[must_use]
+pub fn wall_paint() -> Paint {
     Paint::line(Colour::Warning, 2.8).dashed_if(true)
 }
 

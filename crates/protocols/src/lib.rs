@@ -108,8 +108,8 @@ pub mod websearch;
 
 mod shared;
 
-/// The logical clocks, for the diagrams that users draw. This is not a stable interface.
-pub mod internal {
+/// The logical clocks, for the diagrams that users draw.
+pub mod logical_clocks {
     pub use crate::shared::causality::lamport_clock::{
         Timestamp, advance as advance_lamport_clock,
     };

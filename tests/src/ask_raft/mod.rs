@@ -6,7 +6,7 @@ mod published;
 mod random_runs;
 
 use faultline_lab::ask::{Answer, Inquiry, Question, Situation, Verdict};
-use faultline_lab::{HeadlessRun, NodeId, Scenario, internal, link};
+use faultline_lab::{HeadlessRun, NodeId, Scenario, link};
 use faultline_protocols::raft::{Disk, Raft};
 use faultline_sim::World;
 use serde_json::json;
@@ -55,8 +55,8 @@ fn play(answer: &Answer) -> Vec<Server> {
     let run = HeadlessRun::of(&story, end).expect("it can be played");
     let broken: Vec<_> = run.broken(0..run.log().len()).map(|it| it.property).collect();
     assert!(broken.is_empty(), "{broken:?} in {}", story.to_json());
-    assert!(internal::world(&run).now() < end, "a step must come after the events that it tells");
-    servers_of(internal::world(&run))
+    assert!(run.world().now() < end, "a step must come after the events that it tells");
+    servers_of(run.world())
 }
 
 /// Asks whether the disks can occur, and checks the evidence.

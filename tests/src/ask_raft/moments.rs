@@ -6,7 +6,7 @@ use crate::parallel::on_all_cores;
 use crate::support::iterations::{all_iterations, print_result};
 use faultline_kernel::{KeyedRng, NodeId, RngPurpose, Span, Time};
 use faultline_lab::ask::{Answer, Inquiry, Question, Situation, Verdict};
-use faultline_lab::{HeadlessRun, Input, Scenario, internal};
+use faultline_lab::{HeadlessRun, Input, Scenario};
 use faultline_protocols::raft::{Node, Raft, Role};
 use serde_json::json;
 
@@ -65,7 +65,7 @@ impl Moment {
     }
 
     fn act(&mut self, input: &Input) {
-        internal::intervene(&mut self.run, self.now, input).expect("the input fits");
+        self.run.intervene(self.now, input).expect("the input fits");
     }
 
     fn wait(&mut self, span: Span) {
@@ -75,7 +75,7 @@ impl Moment {
     }
 
     fn node(&self, node: NodeId) -> Option<&Node> {
-        internal::world(&self.run).storage::<Raft>(node)?.node.as_ref()
+        self.run.world().storage::<Raft>(node)?.node.as_ref()
     }
 
     fn leader(&self, node: NodeId) -> Option<&Node> {
@@ -115,7 +115,7 @@ fn ask(situation: &Situation, question: Question) -> Answer {
 /// Whether faults changed the winners, and whether the members had changed. `None` is a refusal.
 fn check(seed: u64) -> Option<(bool, bool)> {
     let moment = Moment::new(seed);
-    let situation = match Situation::from_world(&moment.scenario, internal::world(&moment.run)) {
+    let situation = match Situation::from_world(&moment.scenario, moment.run.world()) {
         Ok(situation) => situation,
         Err(error) => {
             assert!(seed % 2 == 1 && error.to_string().contains("membership"), "{seed}: {error}");
@@ -153,7 +153,7 @@ fn check(seed: u64) -> Option<(bool, bool)> {
 
 /// The index and the term of every entry on any disk.
 fn entries_of(moment: &Moment) -> Vec<(usize, u32)> {
-    let servers = super::servers_of(internal::world(&moment.run));
+    let servers = super::servers_of(moment.run.world());
     servers.into_iter().flat_map(|server| (1..).zip(server.log)).collect()
 }
 

@@ -5,7 +5,7 @@ use crate::parallel::on_all_cores;
 use crate::support::iterations::{all_iterations, print_result};
 use faultline_kernel::{KeyedRng, NodeId, RngPurpose, Span, Time};
 use faultline_lab::ask::{Question, Verdict};
-use faultline_lab::{HeadlessRun, Input, Scenario, internal};
+use faultline_lab::{HeadlessRun, Input, Scenario};
 use faultline_protocols::raft::{Node, Raft, Role};
 use faultline_sim::Progress;
 
@@ -42,24 +42,24 @@ impl RandomRun {
     }
 
     fn servers(&self) -> Vec<Server> {
-        servers_of(internal::world(&self.run))
+        servers_of(self.run.world())
     }
 
     fn leader(&self, node: NodeId) -> Option<&Node> {
-        let memory = internal::world(&self.run).storage::<Raft>(node)?.node.as_ref();
+        let memory = self.run.world().storage::<Raft>(node)?.node.as_ref();
         memory.filter(|memory| matches!(memory.role, Role::Leader(_)))
     }
 
     fn act(&mut self, input: &Input) {
-        internal::intervene(&mut self.run, self.now, input).expect("the input fits");
+        self.run.intervene(self.now, input).expect("the input fits");
     }
 
     /// `watch` sees every step of a leader. Many are cut off at once, so that logs diverge.
     fn disturb(&mut self, moves: u64, watch: &mut dyn FnMut(NodeId, &Node)) {
         for _ in 0..moves {
             let end = self.now + Span::millis(1 + self.rng.below(50));
-            while internal::simulation(&mut self.run).step(end) == Progress::More {
-                let Some(node) = internal::world(&self.run).touched() else { continue };
+            while self.run.simulation().step(end) == Progress::More {
+                let Some(node) = self.run.world().touched() else { continue };
                 let Some(leader) = self.leader(node) else { continue };
                 watch(node, leader);
                 let is_new = leader.log.term_at(leader.commit_index) != Some(leader.current_term);

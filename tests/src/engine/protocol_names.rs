@@ -1,7 +1,7 @@
 //! The usual names of a protocol work wherever its id does.
 
 use faultline_lab::course::Item;
-use faultline_lab::internal::library::aliases;
+use faultline_lab::sources::library::aliases;
 use faultline_lab::{Scenario, ScenarioFile, find_scenario, link, protocols};
 
 fn file_with(name: &str, version: impl std::fmt::Display, lines: &str) -> Scenario {

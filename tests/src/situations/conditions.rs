@@ -4,7 +4,6 @@ use super::exams::{file, parse};
 use super::{ask, read};
 use faultline_lab::ask::Question::{Leaders, Possible, SafeEntries, Values};
 use faultline_lab::ask::{Inquiry, Situation, Verdict};
-use faultline_lab::internal::{event_text, world};
 use faultline_lab::{Error, HeadlessRun, NodeId, Scenario, Time};
 use serde_json::json;
 
@@ -17,7 +16,7 @@ fn played(scenario: &Scenario, ms: u64) -> HeadlessRun {
 }
 
 fn moment(scenario: &Scenario, ms: u64) -> Result<Situation, Error> {
-    Situation::from_world(scenario, world(&played(scenario, ms)))
+    Situation::from_world(scenario, played(scenario, ms).world())
 }
 
 /// A run in which n1 is elected at once, and then these inputs follow.
@@ -249,7 +248,7 @@ fn the_faults_and_rules_of_a_run_are_honoured_or_stated() {
 #[test]
 fn a_read_that_waits_is_not_said_to_wait_for_a_missing_no_op_entry() {
     let run = played(&file("read-without-no-op"), 600);
-    let texts = (0..run.log().len()).filter_map(|event| event_text(&run, event));
+    let texts = (0..run.log().len()).filter_map(|event| run.event_text(event));
     let told = texts.collect::<Vec<_>>().join("\n");
     assert!(told.contains("has to wait") && !told.contains("its no-op entry"), "{told}");
 }

@@ -7,7 +7,6 @@ use faultline_explore::{Ending, Search};
 use faultline_kernel::{KeyedRng, NodeStorage, RngPurpose};
 use faultline_lab::ask::{Answer, Edit, Question, Situation, Verdict};
 use faultline_lab::explore::questions;
-use faultline_lab::internal::world;
 use faultline_lab::{HeadlessRun, Input, NodeId, Scenario, ScheduledInput, Time, link};
 use faultline_protocols::paxos::{Disk, Paxos};
 use serde_json::json;
@@ -26,7 +25,7 @@ fn replay(answer: &Answer) -> HeadlessRun {
 }
 
 fn storages(run: &HeadlessRun) -> impl Iterator<Item = &NodeStorage<Paxos>> {
-    run.members().iter().map(|it| world(run).storage::<Paxos>(it.id).expect("it runs Paxos"))
+    run.members().iter().map(|it| run.world().storage::<Paxos>(it.id).expect("it runs Paxos"))
 }
 
 fn disks(run: &HeadlessRun) -> Vec<Disk> {
@@ -62,7 +61,7 @@ fn random_moment(seed: u64, acceptors: u64, rng: &mut KeyedRng) -> (Situation, V
     }
     let scenario = scenario.checked().expect("it is sound");
     let run = HeadlessRun::of(&scenario, Time(150_000 + rng.below(900_000))).expect("it is sound");
-    (Situation::from_world(&scenario, world(&run)).expect("it is small"), disks(&run))
+    (Situation::from_world(&scenario, run.world()).expect("it is small"), disks(&run))
 }
 
 fn runs() -> u64 {

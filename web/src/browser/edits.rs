@@ -1,8 +1,8 @@
 //! The texts that were edited after the program was compiled. `cargo xtask serve` writes them into
 //! its `index.html`, and they replace those in the program. The released page has none of this.
 
-use faultline_lab::internal::edits;
 use faultline_lab::script::{self, RemarkKind};
+use faultline_lab::sources::edits;
 use faultline_languages::pack_appendix;
 use serde::Deserialize;
 use std::collections::BTreeMap;

@@ -16,7 +16,7 @@ use crate::state::lab_handle::LabHandle;
 use crate::widgets::shared_widgets::open_playground;
 use crate::{code, glossary};
 use faultline_concepts::search::{Query, SearchTexts, Searchable};
-use faultline_lab::internal::library::{aliases, aliases_of};
+use faultline_lab::sources::library::{aliases, aliases_of};
 use faultline_lab::{compare, other_protocol, settings};
 use std::rc::Rc;
 use std::sync::{Once, OnceLock};

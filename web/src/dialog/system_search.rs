@@ -5,8 +5,8 @@ use super::library_order::{System, fields};
 use crate::base::lab::protocol_title;
 use crate::base::words;
 use faultline_concepts::search::{Query, Searchable};
-use faultline_lab::internal::library::aliases;
 use faultline_lab::listings::GROUPS;
+use faultline_lab::sources::library::aliases;
 use yew::prelude::*;
 
 /// The result of a search.

@@ -1,11 +1,11 @@
 //! Says in which cluster a verdict was found.
 
 use crate::texts::text;
-use faultline_core::{Input, Scenario, internal};
+use faultline_core::{Input, Scenario};
 
 /// The size of the cluster of a run, and the settings that are not the usual ones.
 pub(super) fn describe(run: &Scenario) -> Vec<String> {
-    let knobs = internal::knobs_of(run).unwrap_or_default();
+    let knobs = run.protocol_knobs().unwrap_or_default();
     let value = |id: &str| {
         let default = knobs.iter().find(|knob| knob.id == id).map(|knob| knob.default);
         run.config.get(id).copied().or(default).unwrap_or(0)

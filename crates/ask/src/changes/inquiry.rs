@@ -4,7 +4,7 @@ use super::plans::{self, Plan};
 use super::standstill::StandstillSearch;
 use super::{Change, Finding, Verdict, cluster, finding};
 use crate::texts::{optional, text};
-use faultline_core::internal::{Method, Trial};
+use faultline_core::explore::trial::{Method, Trial};
 use faultline_core::swarm::group_digits;
 use faultline_core::{Error, Scenario};
 use std::collections::VecDeque;

@@ -13,7 +13,7 @@ pub use finding::{Finding, Verdict};
 pub use inquiry::Inquiry;
 
 use crate::texts::text;
-use faultline_core::internal::quoted;
+use faultline_core::quoted;
 use faultline_core::why::algorithm_lines;
 use faultline_core::{Error, Scenario, nearest_first};
 

@@ -3,7 +3,8 @@
 
 use crate::texts::text;
 use faultline_core::Error;
-use faultline_core::internal::{Method, quoted};
+use faultline_core::explore::trial::Method;
+use faultline_core::quoted;
 use faultline_kernel::questions::Question;
 use faultline_kernel::questions::Recipient::{AnyNode, Member};
 

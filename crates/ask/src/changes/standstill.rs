@@ -6,7 +6,7 @@
 use super::plans::{Cluster, Plan};
 use super::{Finding, Verdict};
 use crate::texts::text;
-use faultline_core::internal::{event_text, parse};
+use faultline_core::base::read_json::parse;
 use faultline_core::words::span;
 use faultline_core::{Error, HeadlessRun, Input, Scenario, ScheduledInput, Shrinker, Step};
 use faultline_kernel::{KeyedRng, NodeId, RngPurpose, Span, Time};
@@ -197,7 +197,7 @@ fn tell(
             _ => false,
         };
         if is_told {
-            pages.push(page(record.time, event_text(&run, event)?));
+            pages.push(page(record.time, run.event_text(event)?));
         }
     }
     let calm = text!(if cluster.only_reads { "ask-change-calm-reads" } else { "ask-change-calm" });

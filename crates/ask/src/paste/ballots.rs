@@ -7,7 +7,7 @@ use super::{about, note_on_unused, prepared};
 use crate::state::{Acceptor, BALLOT_MAX, Ballot, Ballots, NODES_MAX, Presence, Proposer};
 use crate::texts::text;
 use faultline_core::Error;
-use faultline_core::internal::quoted;
+use faultline_core::quoted;
 use faultline_kernel::ShortText;
 
 /// How many proposers there are if a text lists none.

@@ -7,8 +7,8 @@ use super::words::{TUPLE, is_blank, split, starts_with_digit};
 use super::{about, note_on_unused, prepared};
 use crate::state::{ENTRIES_MAX, Logs, NODES_MAX, Presence, Server, TERM_MAX, node_id};
 use crate::texts::{list, text};
-use faultline_core::internal::{is_same_name, quoted};
 use faultline_core::{Error, NodeId};
+use faultline_core::{is_same_name, quoted};
 
 /// A first line that counts up this far is more likely to be the indexes than a log.
 const LIKELY_INDEXES: usize = 4;

@@ -20,7 +20,7 @@ pub(crate) use words::{NOTHING, is_blank, normalised};
 
 use crate::texts::{list, text};
 use faultline_core::Error;
-use faultline_core::internal::quoted;
+use faultline_core::quoted;
 use keys::{Key, plain};
 
 /// How many bytes a text may have.

@@ -8,7 +8,7 @@ use super::rows::Row;
 use super::words::{TUPLE, escaped, is_blank, is_entry, split};
 use crate::texts::text;
 use faultline_core::Error;
-use faultline_core::internal::quoted;
+use faultline_core::quoted;
 use std::ops::Range;
 
 const BRACKETS: [(char, char); 5] = [('(', ')'), ('[', ']'), ('<', '>'), ('⟨', '⟩'), ('{', '}')];

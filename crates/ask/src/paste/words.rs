@@ -1,7 +1,7 @@
 //! The words of a line.
 
 use super::keys::{Key, mentions_fault, plain};
-use faultline_core::internal::{is_dash, is_invisible};
+use faultline_core::{is_dash, is_invisible};
 use percent_encoding::{percent_decode_str, percent_encode_byte};
 
 /// What a cell shows if it is known to hold nothing.

@@ -7,7 +7,7 @@ use crate::paste::ballots::{ballot, wishes};
 use crate::paste::logs::{check_commands, check_entries, check_servers, current_term, entry, vote};
 use crate::state::{Acceptor, Ballots, FAULTS_BEGIN, Logs, Proposer, Server, node_id};
 use crate::texts::text;
-use faultline_core::{Error, HeadlessRun, Input, NodeId, Scenario, internal};
+use faultline_core::{Error, HeadlessRun, Input, NodeId, Scenario};
 use faultline_kernel::{NodeView, StripCell, Value as FieldValue};
 use faultline_sim::World;
 use serde_json::{Value, json};
@@ -39,7 +39,7 @@ pub(super) fn at_start(scenario: &Scenario) -> Result<(State, Origin), Error> {
     if has_faults_at_once {
         let mut run = HeadlessRun::begin(scenario, false)?;
         run.play_until(FAULTS_BEGIN);
-        notes.extend(add_presences(&mut state, scenario, internal::world(&run)));
+        notes.extend(add_presences(&mut state, scenario, run.world()));
     }
     notes.extend(has_later_faults.then(|| text!("ask-note-later-faults")));
     Ok((state, Origin { notes, had_other_members: false }))
@@ -189,7 +189,7 @@ fn name(scenario: &Scenario, node: NodeId) -> String {
 }
 
 fn knob(scenario: &Scenario, id: &str) -> usize {
-    let knobs = internal::knobs_of(scenario).unwrap_or_default();
+    let knobs = scenario.protocol_knobs().unwrap_or_default();
     let default = knobs.iter().find(|knob| knob.id == id).map_or(0, |knob| knob.default);
     scenario.config.get(id).copied().unwrap_or(default) as usize
 }

@@ -17,7 +17,7 @@ use crate::paste::{Hint, stored, writing};
 use crate::state::{Ballot, Ballots, Logs, NODES_MAX};
 use crate::texts::text;
 use crate::{paste, paxos, raft};
-use faultline_core::{Error, Scenario, Session, internal};
+use faultline_core::{Error, Scenario, Session, quoted};
 use faultline_sim::World;
 
 /// What is on the disks of all nodes, as far as the reader knows it. In the page, its protocol
@@ -133,7 +133,7 @@ impl Situation {
     /// # Errors
     /// See [`Self::from_scenario`].
     pub fn from_moment(session: &Session) -> Result<Self, Error> {
-        Self::from_world(&session.scenario_until_now(), internal::shown_world(session))
+        Self::from_world(&session.scenario_until_now(), session.shown_world())
     }
 
     /// A moment in the run of a scenario.
@@ -253,5 +253,5 @@ impl Situation {
 }
 
 fn no_questions(protocol: &str) -> Error {
-    Error::new(text!("ask-read-protocol", protocol = internal::quoted(protocol)))
+    Error::new(text!("ask-read-protocol", protocol = quoted(protocol)))
 }

@@ -2,7 +2,7 @@
 
 use crate::state::{FAULTS_BEGIN, Presence, cut_off_smaller_sides, node_id};
 use crate::texts::{list, text};
-use faultline_core::{Error, Input, Scenario, internal};
+use faultline_core::{Error, Input, Scenario};
 use faultline_kernel::{NodeView, StripCell, Unit, Value};
 use faultline_sim::{Condition, World};
 
@@ -45,7 +45,7 @@ pub(super) fn presences(
 
 /// The note on the rules that a scenario changes, if it does.
 pub(super) fn changed_rules(scenario: &Scenario) -> Option<String> {
-    let knobs = internal::knobs_of(scenario).unwrap_or_default().iter();
+    let knobs = scenario.protocol_knobs().unwrap_or_default().iter();
     let switches =
         knobs.filter(|it| it.unit == Unit::Switch && !HARMLESS_SWITCHES.contains(&it.id));
     let changed =

@@ -3,7 +3,7 @@
 //! There is no HTML, no link and no escape. A mark counts only in a pair around whole words, so
 //! that `2*3*4`, `n1>*` and `snake_case` stay as they are.
 
-use faultline_picture::internal::is_ideographic;
+use faultline_picture::is_ideographic;
 
 /// How a part of a text is set.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

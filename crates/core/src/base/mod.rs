@@ -8,7 +8,7 @@ pub(crate) mod json_values;
 pub mod markup;
 pub(crate) mod metric_description;
 pub(crate) mod panels_and_rows;
-pub(crate) mod read_json;
+pub mod read_json;
 pub(crate) mod scene;
 pub(crate) mod spread_metrics;
 pub(crate) mod text_encoding;

@@ -152,6 +152,12 @@ pub(crate) fn problems() -> &'static str {
     include_str!(concat!(env!("OUT_DIR"), "/problems.txt"))
 }
 
+/// The id of a protocol of the catalogue, whether or not it is loaded.
+#[must_use]
+pub fn known_protocol(id: &str) -> Option<&'static str> {
+    entry(id).map(|entry| entry.id)
+}
+
 /// The entry of a protocol, if it exists.
 pub(crate) fn entry(id: &str) -> Option<&'static LoadableProtocol> {
     CATALOGUE.iter().find(|entry| entry.id == id)

@@ -10,8 +10,8 @@ pub use crate::base::truncate::truncate_middle;
 use crate::catalogue::protocol_catalogue::{self, LoadableProtocol};
 use faultline_foreign::TimeScale;
 use faultline_kernel::{Span, Time, Value};
-pub use faultline_picture::internal::is_ideographic;
-pub(crate) use faultline_picture::internal::{count_words, decimal};
+pub use faultline_picture::is_ideographic;
+pub(crate) use faultline_picture::{count_words, decimal};
 use std::sync::{LazyLock, OnceLock};
 
 /// Ids and patterns of messages, sorted by id.

@@ -3,7 +3,7 @@
 //! Their rules are those of the protocols.
 
 use faultline_kernel::NodeId;
-use faultline_protocols::internal::{Timestamp, VersionVector, advance_lamport_clock};
+use faultline_protocols::logical_clocks::{Timestamp, VersionVector, advance_lamport_clock};
 
 /// What both clocks show at an event.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]

@@ -8,7 +8,7 @@ use crate::scenario::Network;
 use crate::scenario::guest::Guest;
 use crate::{Error, Scenario, TimeScale};
 use faultline_kernel::Time;
-use faultline_picture::internal::Drawn;
+use faultline_picture::Drawn;
 use faultline_sim::{Recipe, World};
 use faultline_worlds::WorldConfig;
 use std::sync::Arc;

@@ -9,7 +9,7 @@ mod question;
 mod replay;
 mod search;
 mod texts;
-pub(crate) mod trial;
+pub mod trial;
 
 pub use counter_example::{CounterExample, CounterStep};
 pub use faultline_kernel::questions::Network;

@@ -9,7 +9,7 @@ use crate::{Input, NodeId, Session};
 use faultline_kernel::{Span, SpanRange};
 use faultline_sim::{MessageScope, Override};
 
-pub use faultline_picture::internal::Site as DataCentre;
+pub use faultline_picture::Site as DataCentre;
 
 /// The distance between the first two data centres, until the reader changes it.
 const FIRST_DISTANCE: SpanRange = SpanRange { min: Span::millis(40), max: Span::millis(40) };

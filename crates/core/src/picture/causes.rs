@@ -3,7 +3,7 @@
 
 use super::run_reader::RunReader;
 use faultline_kernel::{ExchangeRole, Importance};
-use faultline_picture::internal::{Sending, Source};
+use faultline_picture::{Sending, Source};
 use faultline_sim::{EventKind, MarkLevel, Record};
 
 /// How many of the last events of a step are read.

@@ -9,7 +9,7 @@ use crate::{Pointer, Scenario};
 use faultline_kernel::illustration::Bars;
 use faultline_kernel::{MessageKind, NodeId, Time};
 use faultline_picture::Explanation;
-use faultline_picture::internal::{self as layout, HIDDEN_BRIEF, Hidden, StoryPosition};
+use faultline_picture::{self as layout, HIDDEN_BRIEF, Hidden, StoryPosition};
 use faultline_sim::{Log, MessageId};
 use std::cell::Cell;
 

@@ -3,7 +3,7 @@
 use super::run_reader::RunReader;
 use super::{Direction, Point, sequence};
 use faultline_kernel::illustration::Figure;
-use faultline_picture::internal::{Drawn, ShownRun};
+use faultline_picture::{Drawn, ShownRun};
 
 /// Reads the figure of the view `sequence`, for a stage of some size.
 type SequenceView =

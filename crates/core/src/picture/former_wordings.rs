@@ -4,7 +4,7 @@ use crate::catalogue::protocol_catalogue;
 use crate::catalogue::words::{self, TextArgument};
 use crate::run::scenario_run::ScenarioRun;
 use faultline_kernel::Value;
-use faultline_picture::internal::Argument;
+use faultline_picture::Argument;
 
 /// A message as it was released; without an id, its arguments as a list.
 pub(super) fn say(

@@ -7,7 +7,7 @@ use crate::run::scenario_run::ScenarioRun;
 use faultline_kernel::illustration::{
     Card, Cell, Content, FigurePlace, Illustration, Participation, Row, SideCount, Sign, Tint,
 };
-use faultline_picture::internal::Hidden;
+use faultline_picture::Hidden;
 
 const MASK: Sign = Sign::new("VenetianMask");
 

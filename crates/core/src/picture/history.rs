@@ -5,7 +5,7 @@ use crate::run::scene_clients::request_number;
 use crate::run::space_time::{self, Arrow, SpaceTime};
 use crate::run::view_subject::{self, EVENTS_READ_MAX};
 use faultline_kernel::{NodeId, Time, Value};
-use faultline_picture::internal::{
+use faultline_picture::{
     ClientEvent, ClientEventKind, Exchange, History, Incident, IncidentKind, Sending,
 };
 use faultline_sim::{

@@ -5,7 +5,7 @@ use super::{Colour, Direction};
 use crate::Scenario;
 use crate::base::scene::Scene;
 use crate::run::scenario_run::ScenarioRun;
-use faultline_picture::internal::ShownRun;
+use faultline_picture::ShownRun;
 use faultline_picture::sequence;
 
 /// What the graph calls the messages that were sent in these events, and their colours.

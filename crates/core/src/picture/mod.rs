@@ -16,12 +16,12 @@ pub(crate) mod sequence;
 mod stale_reads;
 
 pub(crate) use direction::{Direction, Remark};
-pub use faultline_picture::internal::{TextLine, is_right_to_left};
 pub use faultline_picture::sequence::VIEW as SEQUENCE_VIEW;
 pub use faultline_picture::{
     COLOUR_NAMES, CardPart, Colour, Explanation, FONT_FAMILY, Font, Mark, Paint, Picture, Point,
     PossibleTarget, Rect, SIZE_MAX, SIZE_MIN, Shape, Subject,
 };
+pub use faultline_picture::{TextLine, is_right_to_left};
 pub use faultline_picture::{animation, partition};
 pub use figures::Figures;
 pub(crate) use message_words::{leader_colours, message_words};
@@ -31,7 +31,7 @@ use crate::catalogue::words;
 use crate::run::scenario_run::ScenarioRun;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{Bars, Card, Figure, FigurePlace, LaneMessages, ViewSubject};
-use faultline_picture::internal as layout;
+use faultline_picture as layout;
 use faultline_sim::EventKind;
 use run_reader::RunReader;
 

@@ -7,7 +7,7 @@ use crate::run::input_sentences::{groups_text, percent, range};
 use crate::run::scenario_run::ScenarioRun;
 use crate::scenario::node_names::NodeNames;
 use faultline_kernel::{Knob, Span, SpanRange, Time, Unit};
-use faultline_picture::internal::{Statement, StatementKind as Kind};
+use faultline_picture::{Statement, StatementKind as Kind};
 use faultline_sim::{Input, MessageScope, NetworkConfig, Override};
 use std::sync::LazyLock;
 

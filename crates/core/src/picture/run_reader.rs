@@ -14,7 +14,7 @@ use crate::run::view_subject;
 use faultline_kernel::illustration::{Illustration, Past, PastRequest, Phrase, ViewSubject};
 use faultline_kernel::{MessageKind, NodeId, ProtocolInfo, Span, Time, Value};
 use faultline_picture::Point;
-use faultline_picture::internal::{
+use faultline_picture::{
     Answer, Argument, Carried, Drawn, Ending, History, Labels, Relatives, Request, SceneMessage,
     Sending, ShownRun, Source, Statement, Violation,
 };

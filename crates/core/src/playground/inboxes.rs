@@ -80,7 +80,7 @@ fn label(play: &ScenarioRun, flight: &FlightView) -> String {
         (name, play.names().argument(about.id, if is_dash { Value::Nothing } else { value }))
     };
     let fields = play.run.view().message(flight);
-    let last = faultline_picture::internal::last_of_batch(&fields);
+    let last = faultline_picture::last_of_batch(&fields);
     let arguments: Vec<_> = fields.into_iter().chain(last).map(argument).collect();
     let kind = about.messages[usize::from(flight.kind)].id;
     let say = |form| say_if_known(&[about.id, "message", kind, form], &arguments);

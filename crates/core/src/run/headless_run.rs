@@ -4,10 +4,13 @@ use crate::catalogue::protocol_catalogue;
 use crate::run::event_text::EventFormatter;
 use crate::run::expectation_check;
 use crate::run::input_sentences::input_text;
+use crate::run::past_of_run::PastOfRun;
 use crate::run::scenario_run::ScenarioRun;
-use crate::{Error, Question, Scenario};
+use crate::scenario::former_focuses;
+use crate::{Error, Input, Question, Scenario};
+use faultline_kernel::illustration::{Figure, ViewSubject};
 use faultline_kernel::{NodeId, NodeSpec, NodeView, ProtocolInfo, Time};
-use faultline_sim::{EventKind, Log, Progress};
+use faultline_sim::{EventKind, Log, Progress, Run, World};
 
 /// The run of a scenario's trunk.
 pub struct HeadlessRun {
@@ -60,6 +63,41 @@ impl HeadlessRun {
     /// Plays on without a log, to measure the simulator alone.
     pub fn play_unrecorded_until(&mut self, time: Time) {
         self.play.run.advance_unrecorded(time, u32::MAX);
+    }
+
+    /// Intervenes at the end of what has been played.
+    ///
+    /// # Errors
+    /// Why the input does not fit the run.
+    pub fn intervene(&mut self, at: Time, input: &Input) -> Result<(), Error> {
+        self.play.act(at, input)
+    }
+
+    /// The simulator's run, for playing it within a budget.
+    pub fn simulation(&mut self) -> &mut Run {
+        &mut self.play.run
+    }
+
+    /// The world at the end of what has been played.
+    #[must_use]
+    pub fn world(&self) -> &World {
+        self.play.run.head()
+    }
+
+    /// The figure of the view in which a problem's solution is told. It has some state that no
+    /// field shows.
+    #[must_use]
+    pub fn figure(&self) -> Option<Figure> {
+        let play = &self.play;
+        let past = PastOfRun { play, events: play.head_events(), subject: &ViewSubject::default() };
+        let view = former_focuses::read_in_story(self.about.id, "");
+        self.world().illustrate(play.head_time(), &past, view).figure
+    }
+
+    /// The sentence for an event.
+    #[must_use]
+    pub fn event_text(&self, event: u32) -> Option<String> {
+        EventFormatter { about: self.about, play: &self.play }.row(event).map(|row| row.text)
     }
 
     /// The events.

@@ -6,7 +6,7 @@ use crate::run::past_of_run::PastOfRun;
 use crate::run::scenario_run::{ScenarioRun, mean_latency};
 use faultline_kernel::illustration::ViewSubject;
 use faultline_kernel::{ExchangeRole, NodeId};
-use faultline_picture::internal::Relatives;
+use faultline_picture::Relatives;
 use faultline_sim::{EventKind, FlightView, Record};
 use std::cell::RefCell;
 

@@ -6,7 +6,7 @@ use crate::base::scene::{
 use crate::catalogue::words;
 use crate::run::scenario_run::{NodeSnapshot, ScenarioRun, is_held, mean_latency};
 use faultline_kernel::{NodeId, NodeSpec, ProtocolInfo, Span, StatusWord, Time};
-use faultline_picture::internal::QUEUE_AT;
+use faultline_picture::QUEUE_AT;
 use faultline_sim::{Condition, EventKind, FlightView, MessageId, Network, Record};
 use std::cell::OnceCell;
 

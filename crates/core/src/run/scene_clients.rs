@@ -1,7 +1,7 @@
 //! The clients: what each of them asked last, and what came of it.
 
 use faultline_kernel::{NodeId, Value};
-pub use faultline_picture::internal::{RequestState, SceneClient};
+pub use faultline_picture::{RequestState, SceneClient};
 use faultline_sim::{AnswerFate, EventKind, Log, Record, RequestFate};
 
 /// How many events are searched for requests.

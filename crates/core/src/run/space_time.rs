@@ -4,7 +4,7 @@ use crate::base::panels_and_rows::drawn_as;
 use crate::base::scene::{Condition, Scene};
 use crate::run::scenario_run::ScenarioRun;
 use faultline_kernel::{NodeId, ProtocolInfo, Time};
-pub use faultline_picture::internal::{Arrow, ArrowEnd, EventMark, NodeSegment, SpaceTime};
+pub use faultline_picture::{Arrow, ArrowEnd, EventMark, NodeSegment, SpaceTime};
 use faultline_sim::{EventKind, Input, Log, NO_EVENT, Reception, Record, World};
 
 /// The share of its way at which a message waits on an ordered channel.

@@ -7,7 +7,7 @@ use crate::catalogue::protocol_entry::ProtocolEntry;
 use crate::{Error, Scenario};
 use faultline_foreign::TimeScale;
 use faultline_kernel::Time;
-use faultline_picture::internal::Drawn;
+use faultline_picture::Drawn;
 use faultline_sim::World;
 use faultline_worlds::WorldConfig;
 use serde_json::Value;

@@ -378,4 +378,21 @@ impl Scenario {
         let newest = protocol_catalogue::protocol(&self.protocol).ok()?.about.version;
         (self.version < newest).then_some(newest)
     }
+
+    /// The knobs of its protocol.
+    ///
+    /// # Errors
+    /// The protocol is unknown or not loaded.
+    pub fn protocol_knobs(&self) -> Result<&'static [faultline_kernel::Knob], Error> {
+        Ok(crate::catalogue::protocol_catalogue::protocol(&self.protocol)?.knobs)
+    }
+
+    /// Makes each step point at its nodes, unless it has none or too many.
+    pub fn point_at_nodes(&mut self, steps: &[Vec<faultline_kernel::NodeId>]) {
+        let staging = |nodes: &Vec<_>| staging::StepStaging {
+            point: story::pointer::Pointer::at_nodes(nodes),
+            ..Default::default()
+        };
+        self.stage_steps(steps.iter().map(staging).collect());
+    }
 }

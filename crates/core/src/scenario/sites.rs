@@ -4,7 +4,7 @@ use crate::catalogue::protocol_catalogue;
 use crate::scenario::scoped_network::ScopedNetwork;
 use crate::scenario::{Network, Scenario};
 use faultline_kernel::{NodeId, Span, SpanRange};
-pub(crate) use faultline_picture::internal::Site;
+pub(crate) use faultline_picture::Site;
 use faultline_sim::{GROUP_OVERRIDES_MAX, Input, MessageScope, Override, ScheduledInput};
 
 /// With more data centres than these, none is drawn.

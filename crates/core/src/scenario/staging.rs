@@ -11,7 +11,7 @@ use crate::scenario::story::task_rules::TaskRules;
 use crate::scenario::{Scenario, former_focuses};
 use crate::{Error, Input};
 use faultline_kernel::{Knob, NodeId, Time};
-use faultline_picture::internal::PLACE_MAX;
+use faultline_picture::PLACE_MAX;
 use faultline_sim::Override;
 use serde_json::Value;
 use std::collections::BTreeMap;

@@ -12,9 +12,7 @@ use crate::scenario::staging::{HIDDEN_PARTS, NAME_CHARS_MAX, check_line};
 use crate::{Error, Scenario};
 use exercise::Exercise;
 use faultline_kernel::{ProtocolInfo, Time};
-use faultline_picture::internal::{
-    HIDDEN_BRIEF, HIDDEN_FIELD, HIDDEN_LABEL, HIDDEN_MESSAGE, KEPT_LANE,
-};
+use faultline_picture::{HIDDEN_BRIEF, HIDDEN_FIELD, HIDDEN_LABEL, HIDDEN_MESSAGE, KEPT_LANE};
 use serde::{Deserialize, Serialize};
 
 /// How many steps a story may have.

@@ -402,6 +402,18 @@ impl Session {
             self.revision += 1;
         }
     }
+
+    /// The world at the moment that is shown.
+    #[must_use]
+    pub fn shown_world(&self) -> &faultline_sim::World {
+        self.branch_run().play.run.view()
+    }
+
+    /// How many nodes the run has.
+    #[must_use]
+    pub fn node_count(&self) -> usize {
+        self.branch_run().play.members()
+    }
 }
 
 mod playing;

@@ -79,7 +79,9 @@ impl Font {
         self.size + 2.0
     }
 
-    pub(crate) fn width(self, text: &str) -> f32 {
+    /// The width of a text in this font.
+    #[must_use]
+    pub fn width(self, text: &str) -> f32 {
         let table = if self.is_bold { &BOLD } else { &REGULAR };
         let width = |letter| match letter {
             ' '..='~' => table[letter as usize - ' ' as usize],
@@ -137,7 +139,8 @@ impl Font {
     }
 
     /// The lines of a text. A word that is too long for a line goes on in the next one.
-    pub(crate) fn wrap_anywhere(self, text: &str, width_max: f32) -> Vec<String> {
+    #[must_use]
+    pub fn wrap_anywhere(self, text: &str, width_max: f32) -> Vec<String> {
         let mut lines = Vec::new();
         for words in self.wrap(text, width_max) {
             let (mut line, mut used) = (String::new(), 0.0);

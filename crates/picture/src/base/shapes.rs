@@ -33,6 +33,14 @@ pub struct Picture {
     pub(crate) magnification: f32,
 }
 
+impl Picture {
+    /// A picture of this size without any marks.
+    #[must_use]
+    pub fn empty(size: Point) -> Self {
+        Self { size, ..Self::default() }
+    }
+}
+
 /// The shapes of one thing.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Mark {
@@ -69,7 +77,9 @@ pub enum CardPart {
 }
 
 impl Mark {
-    pub(crate) fn new(subject: Subject, shapes: Vec<Shape>) -> Self {
+    /// A mark with these shapes.
+    #[must_use]
+    pub fn new(subject: Subject, shapes: Vec<Shape>) -> Self {
         let (parts, rows, pieces, opacities) = Default::default();
         Self { subject, shapes, is_dimmed: false, sent_by: None, parts, rows, pieces, opacities }
     }
@@ -250,7 +260,9 @@ impl Shape {
 }
 
 impl Paint {
-    pub(crate) fn area(colour: Colour) -> Self {
+    /// The paint of a filled area.
+    #[must_use]
+    pub fn area(colour: Colour) -> Self {
         Self { fill: Some(colour), ..Self::default() }
     }
 
@@ -258,7 +270,9 @@ impl Paint {
         Self { is_faint: true, ..Self::area(colour) }
     }
 
-    pub(crate) fn line(colour: Colour, width: f32) -> Self {
+    /// The paint of a line.
+    #[must_use]
+    pub fn line(colour: Colour, width: f32) -> Self {
         Self { stroke: Some((colour, width)), ..Self::default() }
     }
 

@@ -2,7 +2,6 @@
 
 use super::identity::StoryIdentity;
 use super::{Item, TASK_EVENTS_MAX};
-use faultline_core::internal::simulation;
 use faultline_core::swarm::{SliceProgress, SwarmRun};
 use faultline_core::{Error, HeadlessRun, Question, Scenario, script};
 use faultline_kernel::Time;
@@ -109,7 +108,7 @@ fn decide(
 ) -> Option<usize> {
     let until = end.map_or(question.decided_at(), |end| end.min(question.decided_at()));
     let left = events_max.saturating_sub(run.log().len());
-    (simulation(run).advance(until, left) == Progress::Done).then(|| run.right_answer(question))
+    (run.simulation().advance(until, left) == Progress::Done).then(|| run.right_answer(question))
 }
 
 fn decide_in_swarm(run: &mut SwarmRun, question: &Question, left: &mut u64) -> Option<usize> {

@@ -15,8 +15,8 @@
 use super::mail::{decoded_parts, from_quoted};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD_NO_PAD;
-use faultline_core::internal::parse;
-use faultline_core::internal::quoted;
+use faultline_core::base::read_json::parse;
+use faultline_core::quoted;
 use faultline_core::{Error, decode_text};
 use miniz_oxide::deflate::compress_to_vec_zlib;
 use miniz_oxide::inflate::decompress_to_vec_zlib_with_limit;

@@ -3,13 +3,13 @@
 use super::envelope::{self, Contents};
 use super::problem_item::{PROBLEM_OPTIONS, WrittenProblem};
 use super::{Assignment, Course, FORMAT, Item, Mode, check_item_count, distinct};
+use faultline_core::base::read_json::parse;
 use faultline_core::code::{self, Exercise};
-use faultline_core::internal::find_name;
-use faultline_core::internal::library;
-use faultline_core::internal::parse;
-use faultline_core::internal::plain_key;
-use faultline_core::internal::quoted;
+use faultline_core::find_name;
 use faultline_core::link;
+use faultline_core::plain_key;
+use faultline_core::quoted;
+use faultline_core::sources::library;
 use faultline_core::{Error, ScenarioFile, decode_text, nearest_first};
 use serde_json::{Map, Value};
 

@@ -8,7 +8,7 @@ use super::{Course, FileKind, Grade, Receipt, ReceiptFile, Roster, outline};
 use faultline_code::watch_engine;
 use faultline_core::Error;
 use faultline_core::export_text::csv_cell;
-use faultline_core::internal::quoted;
+use faultline_core::quoted;
 use serde::Serialize;
 use std::collections::BTreeMap;
 

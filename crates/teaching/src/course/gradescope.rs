@@ -6,7 +6,7 @@
 
 use super::students::accepted_ids;
 use super::{Grade, Gradebook, Item, ItemGrade, Mode, RunGrade, StudentId};
-use faultline_core::internal::parse;
+use faultline_core::base::read_json::parse;
 use faultline_core::{Error, decode_text};
 use serde_json::{Value, json};
 

@@ -2,8 +2,8 @@
 //! link to its solutions share their answers and their receipts.
 
 use faultline_core::Error;
-use faultline_core::internal::is_same_name;
-use faultline_core::internal::quoted;
+use faultline_core::is_same_name;
+use faultline_core::quoted;
 use serde::{Deserialize, Serialize};
 
 /// What a course tells its students about their answers.

@@ -9,7 +9,7 @@ use super::record::{Origin, Record};
 use super::{Course, Grade, Item, ItemGrade, ItemStanding, Progress, StudentId};
 use crate::problem::{ANSWER_CHARS_MAX, Answer, Problem};
 use faultline_core::export_text::{plain_line, shortened};
-use faultline_core::internal::quoted;
+use faultline_core::quoted;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 

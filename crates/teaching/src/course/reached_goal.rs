@@ -6,10 +6,9 @@
 
 use super::progress::INTERVENTION_BYTES;
 use super::{SOLUTION_INPUTS_MAX, TASK_EVENTS_MAX};
-use faultline_core::internal::library;
-use faultline_core::internal::node_count;
-use faultline_core::internal::quoted;
 use faultline_core::playground::{self, SCENE, began_in_playground};
+use faultline_core::quoted;
+use faultline_core::sources::library;
 use faultline_core::{NodeId, Scenario, Session};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
@@ -83,7 +82,7 @@ impl ReachedGoal {
         }
         let session = Session::replayed(scenario, events_left).map_err(impossible)?;
         let mut session = session.ok_or(Rejection::TooLong)?;
-        let members = node_count(&session);
+        let members = session.node_count();
         session.select(self.selected.filter(|node| node.index() < members));
         let refuted = || Rejection::Refuted("Its run does not reach the goal.".to_owned());
         holds(&session, goal).then_some(()).ok_or_else(refuted)

@@ -5,9 +5,9 @@ use super::envelope::{self, Contents, Opened};
 use super::record::Record;
 use super::{Course, Progress, StudentId, TITLE_CHARS_MAX, outline};
 use faultline_core::Error;
+use faultline_core::base::read_json::read;
 use faultline_core::export_text::{file_name, plain_line, shortened};
-use faultline_core::internal::is_invisible;
-use faultline_core::internal::read;
+use faultline_core::is_invisible;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 

@@ -2,7 +2,7 @@
 
 use super::file::{READY, RECORD_PREFIX, ready_course};
 use super::{Course, FORMAT, Item};
-use faultline_core::internal::parse;
+use faultline_core::base::read_json::parse;
 use faultline_core::link;
 use serde_json::{Map, Value};
 

@@ -4,7 +4,7 @@ use super::Problem;
 use super::kinds::KINDS;
 use super::random::Random;
 use super::texts::text;
-use faultline_core::internal::find_name;
+use faultline_core::find_name;
 use faultline_core::{Error, nearest_first};
 use faultline_kernel::Digest;
 

@@ -7,7 +7,7 @@ use super::answer::{ANSWER_CHARS_MAX, Item, Part, Requirement, Shape, canonical}
 use super::texts::{list, text};
 use super::vocabulary::{Meaning, Vocabulary};
 use faultline_core::export_text::{plain_line, shortened};
-use faultline_core::internal::{is_dash, is_invisible};
+use faultline_core::{is_dash, is_invisible};
 use std::fmt;
 
 /// How many characters of an answer a reason quotes.

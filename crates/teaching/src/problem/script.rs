@@ -1,6 +1,6 @@
 //! Writes the scenario of a problem, plays it, and reads values from the run.
 
-use faultline_core::internal::stored_values;
+use faultline_core::run::stored_values;
 use faultline_core::{Error, HeadlessRun, NodeId, Scenario, Step, Time};
 use serde_json::{Value, json};
 

@@ -4,7 +4,6 @@ use crate::library::tours::{scripts, tours};
 use crate::parallel::for_each_on_all_cores;
 use crate::support::random_commands::settle;
 use crate::support::reading::at_step;
-use faultline_lab::internal::shown_world;
 use faultline_lab::playground::{self, ControlChange, began_in_playground, carried};
 use faultline_lab::{Command, Input, NodeId, Scenario, Session, Span};
 use faultline_lab::{library, library_scenario, link};
@@ -40,7 +39,7 @@ fn check(story: &Scenario) {
     let mut run = carry(&origin);
     let later = run.moment().time + Span::millis(20);
     apply(&mut run, Command::RunTo(later));
-    assert!(!run.ended() && !shown_world(&run).has_stopped_timers(), "{name:?}");
+    assert!(!run.ended() && !run.shown_world().has_stopped_timers(), "{name:?}");
     for control in playground::controls_of(&run) {
         let value = if control.row.value < control.row.max {
             control.row.value + 1
@@ -55,7 +54,7 @@ fn check(story: &Scenario) {
             let mut replay = Session::open(*replay).unwrap();
             settle(&mut replay);
             apply(&mut replay, Command::RunTo(later));
-            assert!(!shown_world(&replay).has_stopped_timers(), "{name:?}: {}", control.id);
+            assert!(!replay.shown_world().has_stopped_timers(), "{name:?}: {}", control.id);
         }
     }
     for button in playground::narration_of(&run).unwrap().buttons {

@@ -5,7 +5,7 @@ use super::index::{common_metrics, metric_table};
 use super::markdown::{Markdown, code, named};
 use super::{in_repo, nodes, pictures, requests, scripts};
 use faultline_kernel::{Protocol, ProtocolConfig, ProtocolInfo};
-use faultline_lab::internal::library::aliases;
+use faultline_lab::sources::library::aliases;
 use faultline_lab::words::{self, word};
 use faultline_lab::{KnobListing, ProtocolListing, Scenario, find_scenario, listing};
 use std::fs;

@@ -3,7 +3,7 @@
 use super::Definitions;
 use super::values::refer;
 use faultline_kernel::{Protocol, ProtocolConfig, ProtocolInfo, ProtocolRequest};
-use faultline_lab::internal::library::aliases;
+use faultline_lab::sources::library::aliases;
 use faultline_lab::{KnobListing, ProtocolListing, listing, words};
 use serde_json::{Value, json};
 use std::cell::RefCell;

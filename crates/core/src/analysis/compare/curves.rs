@@ -3,7 +3,7 @@
 use super::texts::say;
 use super::{Comparison, Series};
 use crate::picture::{Colour, Font, Point, Rect, Shape};
-use faultline_picture::internal as layout;
+use faultline_picture::Paint;
 
 /// The space for the title and the key, and for the numbers and names of the axes.
 const TOP: f32 = 30.0;
@@ -14,7 +14,7 @@ const KEY_PITCH: f32 = 18.0;
 /// The axis ends at the round by which all curves have come this near to their ends.
 const REST_MAX: f64 = 0.001;
 const TICKS_MAX: usize = 12;
-const FONT: Font = layout::font(13.0, false);
+const FONT: Font = Font { size: 13.0, is_bold: false };
 
 /// A chart with a curve for each value.
 #[derive(Clone, PartialEq, Debug)]
@@ -44,7 +44,7 @@ impl Comparison {
             vec![text(Point::new(corner.x, plot.top - 20.0), 0.0, &title, Colour::Ink)];
         for (share, label) in [(0.0, "0 %"), (0.5, "50 %"), (1.0, "100 %")] {
             let ends = [0, rounds].map(|round| place(round, share));
-            shapes.push(Shape::Path(ends.into(), layout::line(Colour::Rule, 1.0)));
+            shapes.push(Shape::Path(ends.into(), Paint::line(Colour::Rule, 1.0)));
             shapes.push(text(ends[0] - Point::new(8.0, 0.0), 1.0, label, Colour::Soft));
         }
         for round in (0..=rounds).step_by(rounds.div_ceil(TICKS_MAX)) {
@@ -56,7 +56,7 @@ impl Comparison {
         for (index, (series, curve)) in (0_u8..).zip(self.series.iter().zip(&curves)) {
             let Some(&last) = curve.last() else { continue };
             let share = |round: usize| curve.get(round).copied().unwrap_or(last);
-            let paint = layout::line(Colour::Hue(index), 2.5);
+            let paint = Paint::line(Colour::Hue(index), 2.5);
             shapes.push(Shape::Path((0..=rounds).map(|it| place(it, share(it))).collect(), paint));
             let rows_below = (curves.len() - usize::from(index)) as f32;
             let key = Point::new(plot.right - 26.0, plot.bottom - rows_below * KEY_PITCH);
@@ -84,7 +84,7 @@ fn mean_curve(series: &Series) -> Vec<f64> {
 
 /// A text of whose width the share `before` lies left of a point.
 fn text(point: Point, before: f32, text: &str, colour: Colour) -> Shape {
-    let size = Point::new(layout::text_width(FONT, text), FONT.size);
+    let size = Point::new(FONT.width(text), FONT.size);
     let centre = point + Point::new((0.5 - before) * size.x, 0.0);
     Shape::Text(Rect::around(centre, size), text.to_owned(), FONT, colour)
 }

@@ -3,7 +3,7 @@
 use super::{Still, push_mark, text_at};
 use crate::analysis::compare::{ChartRow, Comparison, EXTENT};
 use crate::picture::{Colour, Font, Point, Rect, Shape};
-use faultline_picture::internal as layout;
+use faultline_picture::{Paint, Picture};
 
 const WIDTH: f32 = 860.0;
 const MARGIN: f32 = 16.0;
@@ -12,8 +12,8 @@ const AXIS_WIDTH: f32 = 530.0;
 const DOTS_HEIGHT: f32 = 32.0;
 const DOT_RADIUS: f32 = 2.5;
 const LINE_HEIGHT: f32 = 18.0;
-const SMALL: Font = layout::font(13.0, false);
-const BOLD: Font = layout::font(14.0, true);
+const SMALL: Font = Font { size: 13.0, is_bold: false };
+const BOLD: Font = Font { size: 14.0, is_bold: true };
 
 impl Still {
     /// A comparison as far as it has been played, with its verdict and its notes.
@@ -22,9 +22,9 @@ impl Still {
         let (chart, mut shapes) = (comparison.chart(), Vec::new());
         let bottom = chart.rows.iter().fold(MARGIN, |top, row| add_row(&mut shapes, row, top));
         let ends = [0, EXTENT].map(|x| Point::new(along(x), bottom));
-        shapes.push(Shape::Path(ends.into(), layout::line(Colour::Quiet, 1.0)));
+        shapes.push(Shape::Path(ends.into(), Paint::line(Colour::Quiet, 1.0)));
         for (x, text) in &chart.ticks {
-            let left = along(*x) - layout::text_width(SMALL, text) / 2.0;
+            let left = along(*x) - SMALL.width(text) / 2.0;
             shapes.push(text_at(Point::new(left, bottom + MARGIN), text, SMALL, Colour::Soft));
         }
         let mut next = Point::new(MARGIN, bottom + 3.0 * MARGIN);
@@ -35,7 +35,7 @@ impl Still {
         for text in [comparison.verdict()].iter().chain(&chart.notes) {
             next = write(&mut shapes, next, WIDTH - 2.0 * MARGIN, text, SMALL, Colour::Ink);
         }
-        let mut picture = layout::empty_picture(Point::new(WIDTH, next.y));
+        let mut picture = Picture::empty(Point::new(WIDTH, next.y));
         push_mark(&mut picture, shapes);
         let mut still = Self::new(picture, chart.title);
         still.sentence = chart.caption;
@@ -54,18 +54,18 @@ fn add_row(shapes: &mut Vec<Shape>, row: &ChartRow, top: f32) -> f32 {
         let y = top + DOTS_HEIGHT * f32::from(dot.y) / f32::from(EXTENT);
         let rect = Rect::around(Point::new(along(dot.x), y), Point::default()).grown(DOT_RADIUS);
         shapes.push(match dot.number {
-            _ if dot.is_violation => Shape::Box(rect, 0.0, layout::area(Some(Colour::Violation))),
-            Some(_) => Shape::Box(rect, DOT_RADIUS, layout::area(Some(Colour::Hue(1)))),
-            None => Shape::Box(rect, DOT_RADIUS, layout::area(Some(Colour::Warning))),
+            _ if dot.is_violation => Shape::Box(rect, 0.0, Paint::area(Colour::Violation)),
+            Some(_) => Shape::Box(rect, DOT_RADIUS, Paint::area(Colour::Hue(1))),
+            None => Shape::Box(rect, DOT_RADIUS, Paint::area(Colour::Warning)),
         });
     }
     if let Some((x, text)) = &row.mean {
         let ends = [top - 5.0, bottom + 5.0].map(|y| Point::new(along(*x), y));
-        shapes.push(Shape::Path(ends.into(), layout::line(Colour::Ink, 2.0)));
-        let left = WIDTH - MARGIN - layout::text_width(BOLD, text);
+        shapes.push(Shape::Path(ends.into(), Paint::line(Colour::Ink, 2.0)));
+        let left = WIDTH - MARGIN - BOLD.width(text);
         shapes.push(text_at(Point::new(left, middle), text, BOLD, Colour::Ink));
     }
-    let (font, width) = (layout::font(14.0, row.is_current), AXIS_LEFT - 2.0 * MARGIN);
+    let (font, width) = (Font { size: 14.0, is_bold: row.is_current }, AXIS_LEFT - 2.0 * MARGIN);
     let left = write(shapes, Point::new(MARGIN, middle), width, &row.label, font, Colour::Ink);
     let left = write(shapes, left, width, &row.tag, SMALL, Colour::Soft);
     let below = Point::new(AXIS_LEFT, bottom + LINE_HEIGHT);
@@ -82,7 +82,7 @@ fn write(
     font: Font,
     colour: Colour,
 ) -> Point {
-    for line in layout::wrap(font, text, width).iter().filter(|line| !line.is_empty()) {
+    for line in font.wrap_anywhere(text, width).iter().filter(|line| !line.is_empty()) {
         shapes.push(text_at(start, line, font, colour));
         start.y += LINE_HEIGHT;
     }

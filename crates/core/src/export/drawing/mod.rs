@@ -20,7 +20,7 @@ use crate::run::scene_builder;
 use crate::sources::library;
 use crate::{Error, HeadlessRun, Scenario, Session, TimeScale};
 use faultline_kernel::{NodeId, Time};
-use faultline_picture::internal as layout;
+use faultline_picture::Mark;
 use faultline_sim::EventKind;
 
 pub use paint::write_text;
@@ -113,14 +113,14 @@ pub fn draw_session_as_shown(
 
 /// A line of text by the middle of its left end.
 fn text_at(start: picture::Point, text: &str, font: Font, colour: Colour) -> Shape {
-    let size = picture::Point::new(layout::text_width(font, text), font.size);
+    let size = picture::Point::new(font.width(text), font.size);
     let rect = Rect::at(start - picture::Point::new(0.0, size.y / 2.0), size);
     Shape::Text(rect, text.to_owned(), font, colour)
 }
 
 /// Adds shapes that stand for nothing in the run.
 fn push_mark(picture: &mut Picture, shapes: Vec<Shape>) {
-    picture.marks.push(layout::mark(Subject::Legend, shapes));
+    picture.marks.push(Mark::new(Subject::Legend, shapes));
 }
 
 /// The run and its scene at a moment, unless it reaches its maximum length before.

@@ -204,14 +204,15 @@ fn write_paint(svg: &mut String, paint: Paint, theme: Theme) -> std::fmt::Result
 
 #[cfg(test)]
 mod tests {
-    use super::super::{layout, push_mark, text_at};
+    use super::super::{push_mark, text_at};
     use super::*;
 
     #[test]
     fn a_text_cannot_end_its_element() {
         let text = "</text><script>\u{7}\u{fffe}\u{ffff}&\"";
-        let shape = text_at(Point::default(), text, layout::font(12.0, false), Colour::Ink);
-        let mut picture = layout::empty_picture(Point::new(10.0, 10.0));
+        let shape =
+            text_at(Point::default(), text, Font { size: 12.0, is_bold: false }, Colour::Ink);
+        let mut picture = Picture::empty(Point::new(10.0, 10.0));
         push_mark(&mut picture, vec![shape]);
         let svg = paint(&picture, Theme::Light, "<&>");
         assert!(svg.contains("&lt;/text&gt;&lt;script&gt;   &amp;&quot;</text>"), "{svg}");

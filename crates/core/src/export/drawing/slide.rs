@@ -3,7 +3,7 @@
 use super::{push_mark, text_at};
 use crate::base::export_text::{plain_line, shortened};
 use crate::picture::{Colour, Font, Picture, Point, Shape};
-use faultline_picture::internal as layout;
+use faultline_picture::{Paint, is_right_to_left, line_of};
 
 /// The size of a slide before it is scaled to pixels, and that of the stage on it.
 const SIZE: Point = Point::new(1_120.0, 630.0);
@@ -11,7 +11,7 @@ pub(crate) const STAGE_SIZE: Point = Point::new(SIZE.x, 496.0);
 
 const MARGIN: f32 = 20.0;
 /// The font of the line with the title, and the height of that line.
-const HEADING: Font = layout::font(13.0, false);
+const HEADING: Font = Font { size: 13.0, is_bold: false };
 const HEADING_HEIGHT: f32 = 26.0;
 /// The sizes that a caption may have, the best first.
 const FONT_SIZES: [f32; 5] = [20.0, 18.0, 16.0, 14.0, 12.0];
@@ -34,11 +34,11 @@ pub(crate) struct Caption {
 pub(crate) fn lay_out(stage: Picture, title: &str, position: &str, caption: &Caption) -> Picture {
     let top = STAGE_SIZE.y;
     let rule = vec![Point::new(0.0, top), Point::new(SIZE.x, top)];
-    let position_left = SIZE.x - MARGIN - layout::text_width(HEADING, position);
+    let position_left = SIZE.x - MARGIN - HEADING.width(position);
     let heading =
         |left, text: &str| text_at(Point::new(left, top + 15.0), text, HEADING, Colour::Soft);
     let mut shapes = vec![
-        Shape::Path(rule, layout::line(Colour::Rule, 1.0)),
+        Shape::Path(rule, Paint::line(Colour::Rule, 1.0)),
         heading(MARGIN, &shortened(title, TITLE_CHARS_MAX)),
         heading(position_left, position),
     ];
@@ -46,11 +46,8 @@ pub(crate) fn lay_out(stage: Picture, title: &str, position: &str, caption: &Cap
     let mut bottom = top + HEADING_HEIGHT;
     for (line, font) in lines(caption, SIZE.y - bottom - 6.0) {
         let height = font.size * LINE_SPACING;
-        let left = if layout::is_right_to_left(&line) {
-            SIZE.x - MARGIN - layout::text_width(font, &line)
-        } else {
-            MARGIN
-        };
+        let left =
+            if is_right_to_left(&line) { SIZE.x - MARGIN - font.width(&line) } else { MARGIN };
         shapes.push(text_at(Point::new(left, bottom + height / 2.0), &line, font, colour));
         bottom += height;
     }
@@ -66,9 +63,9 @@ fn lines(caption: &Caption, height: f32) -> Vec<(String, Font)> {
     for size in FONT_SIZES {
         lines.clear();
         for (text, is_bold) in [(&caption.text, false), (&caption.question, true)] {
-            let (font, text) = (layout::font(size, is_bold), shortened(text, TEXT_CHARS_MAX));
-            let wrapped = layout::wrap(font, &plain_line(&text), SIZE.x - 2.0 * MARGIN - size);
-            lines.extend(wrapped.into_iter().map(|line| (layout::line_of(&text, &line), font)));
+            let (font, text) = (Font { size, is_bold }, shortened(text, TEXT_CHARS_MAX));
+            let wrapped = font.wrap_anywhere(&plain_line(&text), SIZE.x - 2.0 * MARGIN - size);
+            lines.extend(wrapped.into_iter().map(|line| (line_of(&text, &line), font)));
         }
         let fits = |count: &u8| f32::from(*count) * size * LINE_SPACING <= height;
         fitting = (1..u8::MAX).take_while(fits).count();

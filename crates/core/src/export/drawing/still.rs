@@ -12,7 +12,7 @@ use crate::run::node_table::NodeTable;
 use crate::swarm::SwarmSession;
 use crate::{Error, Scenario, Session, TimeScale};
 use faultline_kernel::Time;
-use faultline_picture::internal as layout;
+use faultline_picture::with_caption;
 
 /// A picture that is laid out, and the texts of its caption.
 #[derive(Clone, PartialEq, Debug)]
@@ -141,7 +141,7 @@ impl Still {
         match &self.captioned {
             _ if !style.has_caption => self.drawing.clone(),
             Some(captioned) => captioned.clone(),
-            None => layout::with_caption(self.drawing.clone(), &self.heading, &self.sentence),
+            None => with_caption(self.drawing.clone(), &self.heading, &self.sentence),
         }
     }
 
@@ -179,8 +179,8 @@ impl Still {
             add(svg, whole(size));
         }
         if style.has_caption {
-            let empty = layout::empty_picture(Point::new(size.x, 0.0));
-            let caption = layout::with_caption(empty, &self.heading, &self.sentence);
+            let empty = Picture::empty(Point::new(size.x, 0.0));
+            let caption = with_caption(empty, &self.heading, &self.sentence);
             add(&paint_in_style(&caption, style, &self.heading), whole(caption.size));
         }
         format!(

@@ -6,14 +6,14 @@ use crate::export::texts::say;
 use crate::lower_views::{SLICES_MIN, role_colour, swarm_chart};
 use crate::picture::{Colour, Font, Picture, Point, Rect, Shape};
 use crate::swarm::{RoleCount, SwarmSession, SwarmSide, group_digits};
-use faultline_picture::internal as layout;
+use faultline_picture::{Paint, wall_paint};
 
 /// The cells that are drawn. One for each of a million nodes would be too small to see.
 const COLUMNS: usize = 60;
 const ROWS: usize = 20;
 const MARGIN: f32 = 12.0;
 const DOT_RADIUS: f32 = 2.5;
-const FONT: Font = layout::font(14.0, false);
+const FONT: Font = Font { size: 14.0, is_bold: false };
 
 /// Lays out the slice that is shown.
 pub(crate) fn lay_out(swarm: &SwarmSession, size: Point) -> Picture {
@@ -28,12 +28,12 @@ pub(crate) fn lay_out(swarm: &SwarmSession, size: Point) -> Picture {
         let swatch = Rect::around(place + Point::new(7.0, 0.0), Point::new(14.0, 14.0));
         let text = format!("{} {}", swarm.legend_word(role), group_digits(role.count.into()));
         let fill = Some(role_colour(index, role.shape));
-        shapes.push(Shape::Box(swatch, 3.0, layout::area(fill)));
+        shapes.push(Shape::Box(swatch, 3.0, fill.map(Paint::area).unwrap_or_default()));
         shapes.push(text_at(place + Point::new(20.0, 0.0), &text, FONT, Colour::Ink));
-        place.x += layout::text_width(FONT, &text) + 44.0;
+        place.x += FONT.width(&text) + 44.0;
     }
     let sample = say("export-sample", &[("count", group_digits((COLUMNS * ROWS) as u64).into())]);
-    let left = area.right - layout::text_width(FONT, &sample);
+    let left = area.right - FONT.width(&sample);
     if swarm.count() as usize > COLUMNS * ROWS && left > place.x {
         shapes.push(text_at(Point::new(left, place.y), &sample, FONT, Colour::Soft));
     }
@@ -54,9 +54,9 @@ fn sides(swarm: &SwarmSession, roles: &[RoleCount], area: Rect) -> Vec<Shape> {
         let left = area.left + (width + gap) * number(index);
         if index > 0 {
             let wall = [area.top, area.bottom].map(|y| Point::new(left - gap / 2.0, y));
-            shapes.push(Shape::Path(wall.into(), layout::wall()));
+            shapes.push(Shape::Path(wall.into(), wall_paint()));
         }
-        if layout::text_width(FONT, &side.label) <= width {
+        if FONT.width(&side.label) <= width {
             shapes.push(text_at(Point::new(left, area.top + 8.0), &side.label, FONT, Colour::Ink));
         }
         let own = Rect { left, right: left + width, top: area.top + 2.0 * MARGIN, ..area };
@@ -81,7 +81,7 @@ fn cells(
     let cell = Point::new(area.size().x / number(columns), area.size().y / number(rows));
     let paint = |cell: u8| {
         let index = roles.iter().position(|role| role.cell == cell);
-        layout::area(index.map(|it| role_colour(it, roles[it].shape)))
+        index.map(|it| role_colour(it, roles[it].shape)).map(Paint::area).unwrap_or_default()
     };
     let mut shapes = Vec::new();
     for (row, cells) in sample.chunks(columns).enumerate() {
@@ -96,7 +96,7 @@ fn cells(
     for column in 1..columns {
         let x = area.left + cell.x * number(column);
         let line = [area.top, area.bottom].map(|y| Point::new(x, y));
-        shapes.push(Shape::Path(line.into(), layout::line(Colour::Paper, 1.0)));
+        shapes.push(Shape::Path(line.into(), Paint::line(Colour::Paper, 1.0)));
     }
     let few: Vec<(usize, u8)> = swarm.unusual_cells(side).take(stride).collect();
     for &(position, role) in few.iter().filter(|_| few.len() < stride) {

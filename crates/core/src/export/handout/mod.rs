@@ -14,6 +14,8 @@ pub(crate) mod html;
 #[cfg(test)]
 mod tests;
 
+pub use html::paragraphs;
+
 use super::drawing::{self, PictureKind, Theme, paint};
 use super::story_player::StoryPlayer;
 use super::texts::say;

@@ -8,7 +8,7 @@ use crate::catalogue::words;
 use crate::picture::{Colour, Subject};
 use crate::run::event_text;
 use faultline_kernel::{Field, NodeId, NodeView, RoleShape, Time, Value};
-use faultline_picture::internal::Hidden;
+use faultline_picture::Hidden;
 use faultline_picture::sequence::{self, At, Bar, FaultKind, Sequence};
 use faultline_sim::EventKind;
 

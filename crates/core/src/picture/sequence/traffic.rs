@@ -7,7 +7,7 @@ use super::pseudocode::has;
 use super::{gaps, repetitions};
 use crate::picture::Direction;
 use faultline_kernel::{ExchangeRole, Importance, NodeId, Time};
-use faultline_picture::internal::{Part, Place};
+use faultline_picture::{Part, Place};
 use faultline_sim::{EventKind, MessageId, Reception};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;

@@ -3,7 +3,7 @@
 use crate::Error;
 use crate::base::error::quoted;
 use crate::scenario::staging::{check_exists, check_line};
-use faultline_picture::internal::{Place, Target};
+use faultline_picture::{Place, Target};
 use serde::{Deserialize, Serialize};
 
 /// How many things a step may point at.
@@ -31,6 +31,17 @@ pub struct Pointer {
 }
 
 impl Pointer {
+    /// Points at these nodes, unless there are none or too many.
+    #[must_use]
+    pub fn at_nodes(nodes: &[faultline_kernel::NodeId]) -> Option<Self> {
+        let on = nodes.iter().map(ToString::to_string).collect();
+        (1..=TARGETS_MAX).contains(&nodes.len()).then_some(Self {
+            on,
+            words: None,
+            also: Vec::new(),
+        })
+    }
+
     /// This one, and then the further ones.
     pub fn parts(&self) -> impl Iterator<Item = &Self> {
         std::iter::once(self).chain(&self.also)

@@ -2,11 +2,11 @@
 
 use super::{Assignment, AssignmentSpec, RunSpec};
 use crate::course::file::{table, text};
+use faultline_core::base::read_json::read;
 use faultline_core::code::PROTOCOL;
-use faultline_core::internal::plain_key;
-use faultline_core::internal::read;
-use faultline_core::internal::{switch, whole_number};
+use faultline_core::plain_key;
 use faultline_core::{Error, read_knob};
+use faultline_core::{switch, whole_number};
 use serde_json::{Map, Value};
 use std::collections::BTreeMap;
 

@@ -2,9 +2,9 @@
 
 use crate::course::{TITLE_CHARS_MAX, check_length};
 use faultline_code::{Setup, assignment_rules};
+use faultline_core::base::read_json::parse;
 use faultline_core::code::{self, ENGINE, PROGRAM_BYTES_MAX, PROTOCOL, Workload};
 use faultline_core::export_text::plain_line;
-use faultline_core::internal::parse;
 use faultline_core::scenario::Network;
 use faultline_core::{Error, Scenario, ScenarioFile};
 use faultline_kernel::ProtocolConfig;

@@ -3,8 +3,9 @@
 use super::{Item, ItemKind};
 use crate::course::assignment::{Assignment, LINK_PREFIX};
 use crate::course::identity::{self, MOMENT_PARAMETERS, name_of};
-use faultline_core::internal::{library, parse};
+use faultline_core::base::read_json::parse;
 use faultline_core::playground::{SCENE, STARTS, start_scene};
+use faultline_core::sources::library;
 use faultline_core::{Error, code, link, script};
 
 impl Item {

@@ -11,11 +11,11 @@ use super::outline::Outline;
 use super::problem_item::ProblemItem;
 use super::{TourPart, distinct, recognition};
 use faultline_core::code::{self, Exercise};
-use faultline_core::internal::is_same_name;
-use faultline_core::internal::known_protocol;
-use faultline_core::internal::library;
-use faultline_core::internal::quoted;
+use faultline_core::is_same_name;
+use faultline_core::known_protocol;
 use faultline_core::playground::{SCENE, goals_of};
+use faultline_core::quoted;
+use faultline_core::sources::library;
 use faultline_core::{Error, Scenario, nearest_first, script};
 use std::sync::Arc;
 
@@ -126,7 +126,7 @@ impl Item {
     /// # Errors
     /// If no concept can have this id.
     pub fn concept(id: &str) -> Result<Self, Error> {
-        let id = faultline_core::internal::plain_key(id).replace('_', "-");
+        let id = faultline_core::plain_key(id).replace('_', "-");
         let is_letter = |letter: char| letter.is_ascii_alphanumeric() || letter == '-';
         if !(1..=CONCEPT_CHARS_MAX).contains(&id.len()) || !id.chars().all(is_letter) {
             let id = quoted(&id);

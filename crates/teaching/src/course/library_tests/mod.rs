@@ -5,7 +5,7 @@ mod released_digests;
 mod released_tours;
 mod stored_work;
 
-use faultline_core::internal::library;
+use faultline_core::sources::library;
 use faultline_core::{Scenario, ScenarioFile};
 use serde_json::{Value, json};
 use std::path::PathBuf;

@@ -10,7 +10,7 @@ use super::submitter::Submitter;
 use crate::course::gradebook::first_few;
 use crate::course::{Grade, StudentId};
 use faultline_core::Error;
-use faultline_core::internal::quoted;
+use faultline_core::quoted;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 

@@ -2,7 +2,7 @@
 
 use faultline_core::Error;
 use faultline_core::export_text::plain_line;
-use faultline_core::internal::{is_dash, is_invisible};
+use faultline_core::{is_dash, is_invisible};
 use serde::{Deserialize, Serialize};
 use unicode_normalization::UnicodeNormalization;
 

@@ -13,7 +13,7 @@ use super::id::is_number;
 use super::platform::{Platform, letters};
 use super::roster_table::{Row, Table};
 use faultline_core::Error;
-use faultline_core::internal::quoted;
+use faultline_core::quoted;
 
 /// The headings of a column with the maximum, without capitals, spaces and punctuation.
 const HEADINGS: &str = "max maximum maxgrade maximumgrade maxpoints maximumpoints maxscore \

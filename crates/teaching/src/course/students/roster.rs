@@ -8,7 +8,7 @@ use super::submitter::Submitter;
 use crate::course::{Grade, NAME_CHARS_MAX};
 use faultline_core::Error;
 use faultline_core::export_text::{plain_line, shortened};
-use faultline_core::internal::quoted;
+use faultline_core::quoted;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// How many rows a roster may have below its headings.

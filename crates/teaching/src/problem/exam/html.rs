@@ -5,7 +5,7 @@ use crate::problem::{Cell, Given, Kind, Part, Problem, Shape, Table};
 use faultline_core::Error;
 use faultline_core::drawing::{Theme, paint};
 use faultline_core::export_text::xml_text;
-use faultline_core::internal::paragraphs;
+use faultline_core::handout::paragraphs;
 
 /// The width of the text on paper, in pixels.
 const FIGURE_WIDTH: f32 = 680.0;

@@ -1,7 +1,7 @@
 //! CRDTs: the state of a grow-only counter after some merges (Shapiro and others 2011).
 
 use super::crdt_events::{Event, REPLICAS, before_ms, draw_merge, draw_plan, script, table};
-use super::run_values::{figure, missing, play_on};
+use super::run_values::{missing, play_on};
 use super::writing::{arrow, letter, row_of, step, with_commas};
 use crate::problem::random::Random;
 use crate::problem::texts::{list, text};
@@ -87,7 +87,7 @@ fn draw(random: &mut Random) -> Option<Vec<Event>> {
 /// Plays so many events, and returns the counts at each replica. A field has only their sum.
 fn states(run: &mut HeadlessRun, events: usize) -> Result<Vec<Vec<u64>>, Error> {
     play_on(run, before_ms(events));
-    let Some(Figure::Grid(grid)) = figure(run) else { return Err(missing("the counts")) };
+    let Some(Figure::Grid(grid)) = run.figure() else { return Err(missing("the counts")) };
     let count = |column: &Column, at: usize| match column.cells.get(at)?.as_ref()?.text.args[..] {
         [(_, Argument::Value(Value::Number(count)))] => Some(count),
         _ => None,

@@ -6,7 +6,6 @@ use crate::problem::script::Script;
 use crate::problem::texts::text;
 use crate::problem::{Cell, Given};
 use faultline_ask::{Answer, Inquiry, Place, Question, Situation};
-use faultline_core::internal::world;
 use faultline_core::{Error, HeadlessRun};
 use serde_json::json;
 
@@ -85,7 +84,7 @@ pub(super) fn cluster(logs: &[Log], term: u64, batch: u64) -> Result<Script, Err
 
 /// The logs at the moment that a run has reached. The hue of an entry is its term.
 pub(super) fn logs_of(run: &HeadlessRun) -> Vec<Log> {
-    let strips = (0..SERVERS).map(|index| world(run).full_strip(node(index)));
+    let strips = (0..SERVERS).map(|index| run.world().full_strip(node(index)));
     strips.map(|strip| strip.iter().map(|entry| entry.hue).collect()).collect()
 }
 

@@ -1,7 +1,5 @@
 //! Reads what the protocol has done from a run: its notes, fields and figures.
 
-pub(super) use faultline_core::internal::figure;
-use faultline_core::internal::world;
 use faultline_core::{Error, HeadlessRun, NodeId, Time};
 use faultline_kernel::illustration::{Figure, KeyRing};
 use faultline_kernel::{NodeView, Value};
@@ -39,7 +37,7 @@ pub(super) fn play_on(run: &mut HeadlessRun, until_ms: u64) {
 }
 
 pub(super) fn view(run: &HeadlessRun, node: usize) -> NodeView {
-    world(run).node_view(NodeId(node as u32))
+    run.world().node_view(NodeId(node as u32))
 }
 
 pub(super) fn role(run: &HeadlessRun, node: usize) -> &'static str {
@@ -56,7 +54,7 @@ pub(super) fn value(run: &HeadlessRun, node: usize, id: &str) -> Value {
 }
 
 pub(super) fn key_ring(run: &HeadlessRun) -> Result<KeyRing, Error> {
-    let Some(Figure::KeyRing(ring)) = figure(run) else { return Err(missing("a ring")) };
+    let Some(Figure::KeyRing(ring)) = run.figure() else { return Err(missing("a ring")) };
     Ok(ring)
 }
 
