@@ -111,7 +111,6 @@ pub use session::continuity::Continuity;
 pub use session::received;
 pub use session::run_until::StopCondition;
 pub use session::story::captions;
-pub use session::story::commentary::Commentary;
 pub use session::story::task::{TaskState, TaskView};
 pub use session::story::view::{ExerciseView, QuestionView, StepView, StoryPhase, StoryView};
 pub use session::story::{moves, open_task};

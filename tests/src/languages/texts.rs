@@ -126,16 +126,16 @@ fn numbers_and_plurals_are_those_of_the_language() {
 
 #[test]
 fn a_translation_is_not_shown_once_its_english_has_changed() {
-    let mut entry = Entry::new("", "story-time-passes", "Time passes.");
-    "Le temps passe.".clone_into(&mut entry.translation);
+    let mut entry = Entry::new("", "setting-interventions", "interventions");
+    "actions du lecteur".clone_into(&mut entry.translation);
     let mut stale = Entry::new("", "story-begins", "Once upon a time.");
     "Il était une fois.".clone_into(&mut stale.translation);
     let text = compile::pack("fr", &[entry, stale], &[]).expect("it is sound").leak();
     let pack: &Pack<'_> = Box::leak(Box::new(Pack::read(text).expect("it is a pack")));
     words::set_language(Some(pack));
-    let shown = ["story-time-passes", "story-begins"].map(words::plain);
+    let shown = ["setting-interventions", "story-begins"].map(words::plain);
     words::set_language(None);
-    assert_eq!(shown, ["Le temps passe.", "The story is about to begin."]);
+    assert_eq!(shown, ["actions du lecteur", "The story is about to begin."]);
     assert_eq!(shown.map(|text| pack.was_english(&text)), [false, true]);
     assert!(pack.was_english(" is about to") && !pack.was_english("is about"));
 }

@@ -9,7 +9,7 @@ use crate::session::story::captions::Telling;
 use crate::session::story::page_turn::Reader;
 use crate::session::story::results::Reading;
 use crate::session::story::view::{StoryPhase, StoryView};
-use crate::{Command, Commentary, Error, Scenario};
+use crate::{Command, Error, Scenario};
 use faultline_kernel::Time;
 use faultline_sim::swarm::SliceCounts;
 
@@ -92,17 +92,6 @@ impl SwarmSession {
             StoryView { run_is_over: self.ended(), ..view }
         };
         self.has_story().then(view)
-    }
-
-    /// As [`crate::Session::commentary`]: a swarm that plays towards a step tells its counts.
-    #[must_use]
-    pub fn commentary(&self) -> Option<Commentary> {
-        let is_moving = self.playing && self.follows_story() && !self.story.shows_a_text();
-        let step = self.story.steps.get(self.story.step_at(self.time()))?;
-        (is_moving && step.at_us != self.time()).then(|| Commentary {
-            sentences: vec![self.summary()],
-            is_before_first_step: self.time() < step.at_us,
-        })
     }
 
     fn story_state(&self) -> StoryPhase {

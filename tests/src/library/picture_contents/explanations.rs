@@ -207,12 +207,13 @@ fn a_read_is_not_amber_because_a_repeated_write_was_skipped() {
 }
 
 #[test]
-fn a_story_does_not_end_its_commentary_with_a_mere_confirmation() {
-    let session = story("multicast", "fifo&t=51000");
-    let said = session.commentary().expect("it is between two steps").sentences;
+fn the_status_line_of_a_story_is_not_a_mere_confirmation() {
+    let mut session = story("multicast", "fifo&t=51000");
+    session.apply(faultline_lab::Command::Play).expect("it can be played");
+    let said = session.status_line().expect("something has happened").text;
     let is_answer = |text: &String| text.contains("answers c1");
     assert!(session.events(0..session.event_count()).iter().any(|row| is_answer(&row.text)));
-    assert!(!said.iter().any(is_answer), "{said:?}");
+    assert!(!is_answer(&said), "{said:?}");
 }
 
 #[test]

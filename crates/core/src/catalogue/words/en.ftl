@@ -238,8 +238,6 @@ request-field-transfer = server
 fact-field = { $node }: { $field } { $value }
 fact-role = role
 story-begins = The story is about to begin.
-story-routine = Time passes, and the nodes go on exchanging their routine messages.
-story-time-passes = Time passes.
 fact-roles = { $count ->
     [one] one node is { $role }
    *[other] { $count } nodes are { $role }

@@ -7,10 +7,10 @@ use super::view::{StoryPhase, StoryView};
 use crate::catalogue::words::translated;
 use crate::scenario::story::Step;
 use crate::session::Session;
-use faultline_kernel::{NodeId, Time};
+use faultline_kernel::Time;
 use faultline_sim::Input;
 
-/// Sets whether a session has no commentary between two steps.
+/// Sets whether a story shows only its author's captions, and no events between two steps.
 pub fn show_only(session: &mut Session, only_captions: bool) {
     session.story.has_only_captions = only_captions;
 }
@@ -27,21 +27,6 @@ pub fn button(session: &Session) -> Option<String> {
     let step = (session.is_at_step() && session.follows_story()).then(|| session.current_step())?;
     let words = session.scenario.staging_of(step)?.button.as_deref()?;
     Some(translated(words).to_owned())
-}
-
-/// Whether the next thing that the story does is done to this node: a fault, a request or a
-/// timeout.
-#[must_use]
-pub fn acts_next_on(session: &Session, wanted: NodeId) -> bool {
-    let inputs = &session.scenario.inputs;
-    let next = inputs.iter().map(|it| it.at).filter(|at| *at > session.cursor.time).min();
-    inputs.iter().filter(|it| Some(it.at) == next).any(|it| match it.input {
-        Input::Crash { node }
-        | Input::Restart { node }
-        | Input::Request { node, .. }
-        | Input::Fire { node, .. } => node == wanted,
-        _ => false,
-    })
 }
 
 /// Which texts of a story suit the picture. Steps count from 0.
@@ -102,7 +87,7 @@ mod tests {
             let place = place.expect("it has steps");
             assert_eq!((place.step, place.is_reached), (step, is_reached), "{time}");
             let caption = step - usize::from(!is_reached);
-            assert_eq!((place.caption, session.commentary()), (Some(caption), None), "{time}");
+            assert_eq!(place.caption, Some(caption), "{time}");
         }
     }
 }

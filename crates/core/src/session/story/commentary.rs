@@ -1,7 +1,6 @@
-//! What a story says between two steps: the decisions that its picture shows, as they are made.
+//! The status line of a story: the latest event that its picture shows.
 
 use crate::base::panels_and_rows::EventRow;
-use crate::catalogue::words;
 use crate::picture;
 use crate::run::scenario_run::mean_latency;
 use crate::scenario::story::Question;
@@ -10,67 +9,20 @@ use crate::session::navigation::STEP_AFTER_EVENT_MAX;
 use faultline_kernel::{NodeId, Time, Value};
 use faultline_sim::{EventKind, Record};
 
-/// How many events are told at once.
+/// How many events are candidates for the status line.
 const SENTENCES_MAX: usize = 3;
 /// How many of the latest events are searched for them.
 const LOOKBACK: u32 = 2_000;
 /// For how many latencies a sentence is about what the picture shows.
 const RECENT_LATENCIES: u64 = 2;
 
-/// The text that takes the place of a step while the run is on its way to the next one.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Commentary {
-    /// What has been decided since the last step, the latest last. There is at least one sentence.
-    pub sentences: Vec<String>,
-    /// Whether the run has yet to reach the first step, whose text must not be shown until then.
-    pub is_before_first_step: bool,
-}
-
 impl Session {
-    /// What to show in place of the current step. It is `None` until something has been decided
-    /// since that step, and when the run does not follow a story.
-    #[must_use]
-    pub fn commentary(&self) -> Option<Commentary> {
-        if !self.is_commented() {
-            return None;
-        }
-        let step = &self.story.steps[self.current_step()];
-        let is_before_first_step = self.cursor.time < step.at_us;
-        let since = self.events_until_step(self.cursor.time);
-        let decisions = self.latest_drawn(since, &|record| self.is_decision(record));
-        let rows = decisions.iter().filter_map(|(event, _)| self.event_formatter().row(*event));
-        let mut sentences: Vec<String> = rows.map(|row| row.text).collect();
-        let latest = self.events_to_tell(since).pop().map_or(step.at_us, |it| it.1.time);
-        if latest < self.recent_from(self.cursor.time) {
-            sentences.push(words::plain(self.quiet_time_id(latest)));
-        } else if sentences.is_empty() && is_before_first_step {
-            sentences.push(self.opening_sentence());
-        }
-        (!sentences.is_empty()).then_some(Commentary { sentences, is_before_first_step })
-    }
-
-    fn is_commented(&self) -> bool {
-        !self.story.has_only_captions && self.is_between_stops() && !self.opens_with_first_step()
-    }
-
     /// Whether the first step is so near that its text already describes the picture.
     pub(super) fn opens_with_first_step(&self) -> bool {
         let step = &self.story.steps[self.current_step()];
         self.cursor.time < step.at_us
             && step.question.is_none()
             && self.has_all_but_reached(step.at_us)
-    }
-
-    /// A story that opens in the middle of its run begins with what has led to its picture: the
-    /// last milestone or fault, or else the last event.
-    fn opening_sentence(&self) -> String {
-        let is_milestone = |it: &Record| it.mark().is_some() && it.kind() != EventKind::Request;
-        let milestone = self.latest_drawn(0, &is_milestone).pop();
-        let is_after_start = |(_, record): &(u32, Record)| record.time > Time::ZERO;
-        let latest = milestone.filter(is_after_start).or_else(|| self.events_to_tell(0).pop());
-        let latest = latest.filter(is_after_start);
-        let row = latest.and_then(|(event, _)| self.event_formatter().row(event));
-        row.map_or_else(|| words::plain("story-begins"), |row| row.text)
     }
 
     /// The sentence below the picture. In a story it is only ever about an event that is drawn.
@@ -98,18 +50,6 @@ impl Session {
     fn recent_from(&self, time: Time) -> Time {
         let latency = mean_latency(self.branch_run().play.network()).max(STEP_AFTER_EVENT_MAX);
         Time(time.0.saturating_sub(RECENT_LATENCIES * latency.0))
-    }
-
-    /// The id of the sentence for a stretch in which there has been nothing to tell since `time`.
-    fn quiet_time_id(&self, time: Time) -> &'static str {
-        let (log, end) = (self.branch_run().play.run.log(), self.cursor.events);
-        let first = self.moment_at(time).events.max(end.saturating_sub(LOOKBACK));
-        let is_routine = |record: &Record| {
-            record.kind() == EventKind::Send
-                && self.protocol.about.messages[usize::from(record.subkind())].routine
-        };
-        let has_routine = (first..end).filter_map(|event| log.get(event)).any(is_routine);
-        if has_routine { "story-routine" } else { "story-time-passes" }
     }
 
     /// Whether nothing happens any more before this time, which is only a moment away.
@@ -142,15 +82,11 @@ impl Session {
     /// The latest events from number `since` on that deserve a sentence, in their order. Deliveries
     /// are mentioned only if nothing else has happened lately.
     fn events_to_tell(&self, since: u32) -> Vec<(u32, Record)> {
-        self.latest_drawn(since, &|record| self.is_news(record))
-    }
-
-    fn latest_drawn(&self, since: u32, is_wanted: &dyn Fn(&Record) -> bool) -> Vec<(u32, Record)> {
         let (play, end) = (&self.branch_run().play, self.cursor.events);
         let log = play.run.log();
         let (mut told, mut delivery, mut in_view) = (Vec::<(u32, Record)>::new(), None, None);
         for event in (since.max(end.saturating_sub(LOOKBACK))..end).rev() {
-            let Some(&record) = log.get(event).filter(|it| is_wanted(it)) else { continue };
+            let Some(&record) = log.get(event).filter(|it| self.is_news(it)) else { continue };
             let (nodes, kinds) = in_view
                 .get_or_insert_with(|| picture::in_view(play, &self.scene(), self.direction()));
             let is_message = matches!(record.kind(), EventKind::Deliver | EventKind::Lost);
@@ -196,11 +132,6 @@ impl Session {
             && record
                 .caused_by()
                 .is_some_and(|handler| (handler..log.step_end(handler)).any(is_note))
-    }
-
-    fn is_decision(&self, record: &Record) -> bool {
-        matches!(record.kind(), EventKind::Request | EventKind::Answer | EventKind::ClientTimeout)
-            || self.branch_run().play.decision_notes.mark(record).is_some()
     }
 
     /// Whether an event is more than the routine of timers, disks and heartbeats.
