@@ -32,7 +32,6 @@ pub mod writing;
 
 pub use analysis::before_and_after;
 pub use analysis::compare;
-pub use analysis::many_runs;
 pub use analysis::metrics;
 pub use analysis::space_time;
 pub use analysis::{client_history, client_operations, comparison, other_protocol};

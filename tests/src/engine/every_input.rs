@@ -3,10 +3,11 @@
 
 use super::step_by_step::{act, sandbox, wait};
 use crate::support::random_commands::open;
-use faultline_lab::many_runs::ManyRuns;
+use faultline_lab::compare::Actions;
 use faultline_lab::settings::{self, Setting};
-use faultline_lab::{Command, Damage, Input, NodeId, RoleShape, Scenario, Session, space_time};
-use faultline_lab::{Span, Time};
+use faultline_lab::{
+    Command, Damage, Input, NodeId, RoleShape, Scenario, Session, Time, space_time,
+};
 
 fn damage(node: NodeId, field: &str, about: Option<NodeId>, value: &str) -> Input {
     Input::Damage { node, damage: Damage::new(field, about, value) }
@@ -64,10 +65,11 @@ fn damage_to_the_leader_is_done_to_the_leader_of_each_of_many_runs() {
     let follower = NodeId((first.0 + 1) % 5);
     act(&mut session, damage(first, "next-index", Some(follower), "1"));
     act(&mut session, damage(first, "voted-for", None, &first.to_string()));
-    let runs = ManyRuns::begin(&session, Span::millis(2_000)).expect("it is short");
+    let actions = Actions::of(session.scenario()).expect("it is valid");
     let mut leaders = Vec::new();
     for seed in 1..=8 {
-        let scenario = runs.scenario(seed).expect("it is valid");
+        let scenario =
+            actions.under(Scenario { seed, ..actions.scenario().clone() }).expect("it is valid");
         let mut before = open(&Scenario { inputs: Vec::new(), open_us: None, ..scenario.clone() });
         before.apply(Command::RunTo(scenario.inputs[0].at)).expect("it can be played");
         while before.work(100_000) {}

@@ -2,7 +2,6 @@
 
 use super::given_names::session_at;
 use super::holds;
-use faultline_lab::many_runs::ManyRuns;
 use faultline_lab::metrics::measure;
 use faultline_lab::settings::{self, Setting};
 use faultline_lab::{Command, Input, NodeId, Scenario, Session, Span, Time, script};
@@ -45,24 +44,6 @@ fn settings_replay_the_script_and_keep_what_the_reader_did() {
     assert_eq!(run.inputs.pop().map(|last| last.input), Some(crash));
     assert_eq!(run.inputs, gossip("seed 3\nset k = 3").inputs);
     assert_eq!(run.steps, [], "the captions were about another run");
-}
-
-#[test]
-fn many_runs_replay_the_script_and_count_the_seeds_that_it_does_not_fit() {
-    let text = |seed| format!("gossip 3\nseed {seed}\nspread a rumour at n1\n1 round\nn2 tells n3");
-    let own = |seed| script::play(&text(seed)).into_scenario().ok();
-    let playable: Vec<Scenario> = (1..=10).filter_map(own).collect();
-    assert!((2..10).contains(&playable.len()), "{}", playable.len());
-    let session = session_at(playable[0].clone(), Time::ZERO);
-    let mut runs = ManyRuns::begin(&session, Span::millis(1_000)).expect("it is short");
-    while runs.played() < 10 {
-        runs.step().expect("it goes on");
-    }
-    assert_eq!(runs.unplayable(), 10 - playable.len());
-    assert_eq!(runs.sorted("residue").len(), playable.len());
-    for scenario in &playable[1..] {
-        assert_eq!(runs.scenario(scenario.seed).expect("it plays").inputs, scenario.inputs);
-    }
 }
 
 #[test]

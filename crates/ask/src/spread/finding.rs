@@ -3,7 +3,7 @@
 use super::formula;
 use super::gossip::{GOSSIP_ROUNDS_MAX, Gossip};
 use crate::texts::text;
-use faultline_core::many_runs::rounded;
+use faultline_core::metrics::rounded;
 use faultline_core::swarm::group_digits;
 use faultline_core::words::{span, with_decimal_mark};
 use faultline_core::{Scenario, Time};

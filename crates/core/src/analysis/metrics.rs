@@ -8,6 +8,7 @@ mod leaderless_time;
 mod metric_descriptions;
 mod note_intervals;
 mod over_time;
+mod rounding;
 mod run_key;
 mod service;
 mod spread;
@@ -16,6 +17,7 @@ mod telling;
 pub use crate::base::metric_description::MetricDescription;
 pub use metric_descriptions::metrics;
 pub use over_time::{MetricOverTime, over_time, shown_over_time};
+pub use rounding::rounded;
 pub use run_key::run_key;
 pub use telling::{TellingMetric, decision_metrics, named_metrics, settling_time, telling_metrics};
 

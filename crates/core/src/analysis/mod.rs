@@ -8,7 +8,6 @@ pub mod client_operations;
 pub mod compare;
 pub mod comparison;
 mod faults_at_leader;
-pub mod many_runs;
 pub mod metrics;
 pub mod other_protocol;
 mod repairs;

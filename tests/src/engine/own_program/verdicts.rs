@@ -3,7 +3,7 @@
 use super::nodes::REPLY_LINE;
 use super::{PARTITION, host, open, played, read, scenario, text_of};
 use faultline_lab::code::{self, Checker, Fault, Search, Validity, Workload};
-use faultline_lab::many_runs::{self, ManyRuns};
+use faultline_lab::metrics::measure;
 use faultline_lab::violation_search::SearchState;
 use faultline_lab::{HeadlessRun, Input, NodeId, Scenario, chaos, log_export};
 
@@ -198,12 +198,10 @@ fn a_checker_gives_the_verdict_ahead_of_the_session() {
 fn many_seeds_count_the_runs_that_fail() {
     host();
     for (program, broken) in [("once", 1.0), ("gossip", 0.0)] {
-        let session = open(scenario("broadcast", program, PARTITION));
-        let mut runs =
-            ManyRuns::begin(&session, many_runs::usual_length(&session)).expect("it is short");
-        while runs.played() < 2 {
-            runs.step().expect("it is short");
+        for seed in 1..=2 {
+            let run = Scenario { seed, ..scenario("broadcast", program, PARTITION) };
+            let values = measure(&run, run.default_end(), &["broken".to_owned()]);
+            assert_eq!(values.expect("it is short")["broken"], Some(broken), "seed {seed}");
         }
-        assert_eq!(runs.sorted("broken"), [(broken, 1), (broken, 2)]);
     }
 }

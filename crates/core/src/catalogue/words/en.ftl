@@ -213,7 +213,6 @@ lab-no-mark = No milestone until { $seconds } s.
 lab-no-mark-step = No milestone until step { $step }.
 lab-no-such-branch = There is no such branch.
 
-setting-length = length of each run
 setting-latency-min = shortest latency of messages
 setting-latency-max = longest latency of messages
 setting-loss = messages lost
