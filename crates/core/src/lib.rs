@@ -116,8 +116,8 @@ pub use session::story::{moves, open_task};
 pub use sources::library::first_protocol;
 pub use sources::library::{
     choices, find as find_scenario, first as default_scenario, is_listed, library_with_summaries,
-    library_with_takeaways, missing_protocol, missing_protocol_in_json, protocol_count,
-    protocol_title, protocols, rows as library, scenario as library_scenario,
+    library_with_takeaways, missing_protocol, protocol_count, protocol_title, protocols,
+    rows as library, scenario as library_scenario,
 };
 pub use sources::scenario_file::values::{read_knob, read_span, switch, whole_number};
 pub use sources::scenario_file::{ScenarioFile, plain_key};

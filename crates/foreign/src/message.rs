@@ -10,14 +10,10 @@ const EXCERPT_CHARACTERS_MAX: usize = 120;
 
 /// The codes of errors.
 pub mod error_code {
-    /// The receiver does not exist.
-    pub const NODE_NOT_FOUND: u64 = 1;
     /// The receiver has no such operation.
     pub const NOT_SUPPORTED: u64 = 10;
     /// The receiver cannot do it now.
     pub const UNAVAILABLE: u64 = 11;
-    /// The request lacks something.
-    pub const MALFORMED_REQUEST: u64 = 12;
     /// The key was never written.
     pub const KEY_DOES_NOT_EXIST: u64 = 20;
     /// A compare-and-set found another value.

@@ -117,8 +117,7 @@ fn magnified(mut picture: Picture, factor: f32, size: Point) -> Picture {
             *area = Rect::around(area.centre() * factor, area.size() * factor);
         }
     }
-    let heal_button = picture.heal_buttons.first().map(|button| button.space);
-    Picture { size, heal_button, magnification: factor, ..picture }
+    Picture { size, magnification: factor, ..picture }
 }
 
 /// Draws the figure and the legend, and gives the nodes their places.

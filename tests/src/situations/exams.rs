@@ -52,7 +52,7 @@ fn typed_questions_get_the_published_answers() {
         ("A1: 1 blue; A2: -; A3: -; P1: wants red", Values, json!(["blue", "red"])),
         ("A1: 1 blue; A2: 1 blue; A3: -; P1: wants red", Values, json!(["blue"])),
     ] {
-        let situation = read(Situation::protocol_of_text(text, question), text);
+        let situation = read(Situation::protocols_of_text(text, question)[0], text);
         assert_eq!(ask(&situation, question).facts["answer"], answer, "{text}");
     }
 }

@@ -112,8 +112,8 @@ fn all_spellings_give_the_same_situation() {
 
 #[test]
 fn acceptors_are_told_from_servers_without_any_keys() {
-    assert_eq!(Situation::protocol_of_text("A1: 5 3 X", Question::Possible), "paxos");
-    assert_eq!(Situation::protocol_of_text("S1: 1 1 x", Question::Possible), "raft");
+    assert_eq!(Situation::protocols_of_text("A1: 5 3 X", Question::Possible)[0], "paxos");
+    assert_eq!(Situation::protocols_of_text("S1: 1 1 x", Question::Possible)[0], "raft");
     for ballots in
         ["S1: 2.1 2.1 red\nS2: 2.1 2.1 red\nS3: 1.2 1.2 blue", "S1: 3 3 red\nS2: 2 2 blue"]
     {

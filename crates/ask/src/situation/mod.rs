@@ -90,12 +90,6 @@ impl Situation {
         situation.map_or_else(|| Self::from_text(protocol, text), Ok)
     }
 
-    /// The protocol that a text is about, judging by its words and by the question.
-    #[must_use]
-    pub fn protocol_of_text(text: &str, question: Question) -> &'static str {
-        Self::protocols_of_text(text, question)[0]
-    }
-
     /// The same, or both protocols if the text may be about either.
     #[must_use]
     pub fn protocols_of_text(text: &str, question: Question) -> &'static [&'static str] {

@@ -103,12 +103,6 @@ pub(crate) fn start_in(text: &str) -> Option<&'static str> {
     STARTS.iter().copied().find(is_named)
 }
 
-/// The same for the JSON of a scenario, which may be too long for a link.
-#[must_use]
-pub fn missing_protocol_in_json(json: &str) -> Option<&'static str> {
-    if_missing(&link::protocol_of_json(json)?, start_in(json))
-}
-
 /// The id of a protocol if it exists and has to be loaded for this scenario, or for its first one.
 pub fn if_missing(protocol: &str, scenario: Option<&str>) -> Option<&'static str> {
     let entry = protocol_catalogue::entry(protocol_names::id_of(protocol))?;

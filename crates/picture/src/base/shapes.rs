@@ -20,12 +20,8 @@ pub struct Picture {
     pub left_out: Vec<String>,
     /// Whether each node stands at the start of a lane, which is that node all along.
     pub has_lanes: bool,
-    /// Always `false`: a figure has its place from the start of a story.
-    pub awaits_figure: bool,
     /// The nodes of each side of a partition in the graph, and the rectangle around its area.
     pub sides: Vec<(Vec<NodeId>, Rect)>,
-    /// The space on the first wall that is kept free for a button that heals it.
-    pub heal_button: Option<Rect>,
     pub(crate) heal_buttons: Vec<HealButton>,
     pub(crate) plan: FloorPlan,
     pub(crate) seating: Seating,

@@ -74,7 +74,12 @@ fn a_service_does_not_answer_itself() {
 }
 
 fn drawn(session: &Session) -> String {
-    drawing::draw_session(session, Point::new(940.0, 563.0), drawing::Theme::Light)
+    drawing::Still::of_session(
+        session,
+        faultline_lab::picture::Figures::ALL,
+        Point::new(940.0, 563.0),
+    )
+    .svg(drawing::Theme::Light.into())
 }
 
 #[test]

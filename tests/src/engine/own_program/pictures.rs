@@ -1,6 +1,7 @@
 //! A program has the same graph and sequence diagram as a protocol.
 
 use super::{PARTITION, apply, host, open, played, scenario};
+use faultline_lab::picture::partition::heal_buttons;
 use faultline_lab::picture::{Picture, Point, Rect, Shape, Subject};
 use faultline_lab::{Command, NodeId, Time, why};
 
@@ -22,7 +23,7 @@ fn the_graph_keeps_clients_and_services_on_the_stage_in_a_partition() {
     let mut session = open(scenario("lin-kv", "proxy 'lin-kv'", PARTITION));
     apply(&mut session, Command::RunTo(Time(1_500_000)));
     let (picture, stage) = (session.picture(STAGE), Rect::at(Point::default(), STAGE));
-    assert!(picture.heal_button.is_some(), "only the graph has that button");
+    assert!(!heal_buttons(&picture).is_empty(), "only the graph has that button");
     for (node, name) in (0..).map(NodeId).zip(session.node_names()) {
         let mark = picture.marks.iter().find(|mark| mark.subject == Subject::Node(node));
         let is_name = |shape: &Shape| match shape {

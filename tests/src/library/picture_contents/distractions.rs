@@ -36,7 +36,7 @@ fn a_table_has_its_place_before_there_is_something_in_it() {
     session.tell_story();
     let has_table = |it: &Picture| it.marks.iter().any(|mark| mark.subject == Subject::Figure);
     let pictures = steps(&mut session);
-    assert!(pictures.iter().all(|it| has_table(it) && !it.awaits_figure));
+    assert!(pictures.iter().all(has_table));
     assert_eq!(
         crate::library::pictures::outlines(&pictures[0]),
         crate::library::pictures::outlines(&pictures[3])

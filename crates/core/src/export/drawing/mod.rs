@@ -65,52 +65,6 @@ pub fn draw(
     Ok(Still::of_view(scenario, at, from, view)?.map(|still| still.svg(Theme::Light.into())))
 }
 
-/// Draws the stage at a moment, as [`PictureKind::Graph`] does, in this size and theme. The title,
-/// the time and the last important event stand below it.
-///
-/// # Errors
-/// As of [`draw`].
-pub fn draw_stage(
-    scenario: &Scenario,
-    at: Time,
-    size: picture::Point,
-    theme: Theme,
-) -> Result<Option<String>, Error> {
-    Ok(Still::of_stage(scenario, at, size)?.map(|still| still.svg(theme.into())))
-}
-
-/// Draws the stage as the playground shows it: without a story, and with what is going on below it.
-///
-/// # Errors
-/// As of [`draw`], or that the protocol has no playground.
-pub fn draw_explained(
-    scenario: &Scenario,
-    at: Time,
-    size: picture::Point,
-    theme: Theme,
-) -> Result<Option<String>, Error> {
-    Ok(Still::explained(scenario, at, size)?.map(|still| still.svg(theme.into())))
-}
-
-/// Draws the stage of a session at its moment, as [`draw_stage`] does.
-#[must_use]
-pub fn draw_session(session: &Session, size: picture::Point, theme: Theme) -> String {
-    Still::of_session(session, Figures::ALL, size).svg(theme.into())
-}
-
-/// The same, but of the stage only the part `in_sight`, which fills its place, and between it and
-/// the caption another SVG with its width and height.
-#[must_use]
-pub fn draw_session_as_shown(
-    session: &Session,
-    size: picture::Point,
-    in_sight: Rect,
-    below: Option<(&str, picture::Point)>,
-    theme: Theme,
-) -> String {
-    Still::of_session(session, Figures::ALL, size).svg_of_part(in_sight, below, theme.into())
-}
-
 /// A line of text by the middle of its left end.
 fn text_at(start: picture::Point, text: &str, font: Font, colour: Colour) -> Shape {
     let size = picture::Point::new(font.width(text), font.size);

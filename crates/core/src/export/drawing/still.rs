@@ -66,7 +66,7 @@ impl Still {
         Ok(Some(Self::new(drawing.into_picture(), heading)))
     }
 
-    /// What [`draw_stage`](super::draw_stage) shows.
+    /// The stage at a moment, with the title, the time and the last important event below it.
     ///
     /// # Errors
     /// As of [`Still::of_view`].
@@ -82,7 +82,7 @@ impl Still {
         Ok(Some(Self { sentence, ..Self::new(picture, heading) }))
     }
 
-    /// What [`draw_explained`](super::draw_explained) shows.
+    /// The stage as the playground shows it: without a story, and with what is going on below it.
     ///
     /// # Errors
     /// As of [`Still::of_view`], or that the protocol has no playground.
