@@ -2,21 +2,30 @@
 
 use super::step_by_step::{act, apply, sandbox, wait};
 use crate::support::random_commands::open;
-use faultline_lab::authoring::{self, OpenedDraft, open_draft};
+use faultline_lab::authoring::{self, OpenedDraft, open_draft, settings_of_story};
 use faultline_lab::{
     Command, Input, Moment, NodeId, Scenario, Session, StoryDraft, library, library_scenario,
     playground,
 };
+use serde_json::{Value, json};
 
 const LEADER: NodeId = NodeId(0);
 
+/// A draft about the run of a session, as the form editor has stored it.
+fn stored(session: &Session, steps: &Value) -> Value {
+    json!({
+        "protocol": session.protocol(), "run": session.title(), "title": session.title(),
+        "summary": "", "steps": steps, "settings": settings_of_story(session),
+    })
+}
+
 /// A write to the leader, and then four deliveries by hand, to n2 to n5 in turn. Each of the five
 /// moves has a step, and its moment is in the list.
-fn written() -> (Session, StoryDraft, Vec<Moment>) {
+fn written() -> (Session, Value, Vec<Moment>) {
     let mut session = open(&sandbox("raft"));
     wait(&mut session, 300);
     act(&mut session, Input::StepByStep);
-    let (mut draft, mut moments) = (authoring::written_story(&session), Vec::new());
+    let (mut steps, mut moments) = (Vec::new(), Vec::new());
     for node in 0..5 {
         let input = match node {
             0 => Some(Input::request(LEADER, None)),
@@ -27,15 +36,15 @@ fn written() -> (Session, StoryDraft, Vec<Moment>) {
         };
         act(&mut session, input.expect("the leader has sent it a message"));
         moments.push(session.moment());
-        draft.add_step(session.moment().time);
-        draft.steps[node].text = format!("Move {node}.");
+        steps.push(json!({ "at_us": session.moment().time, "text": format!("Move {node}.") }));
     }
+    let draft = stored(&session, &json!(steps));
     (session, draft, moments)
 }
 
-fn reopened(run: &Scenario, draft: &StoryDraft) -> OpenedDraft {
+fn reopened(run: &Scenario, draft: &Value) -> OpenedDraft {
     let run = Scenario::from_json(&run.to_json()).expect("it was just written");
-    let draft = StoryDraft::from_json(&draft.to_json()).expect("it was just written");
+    let draft = StoryDraft::from_json(&draft.to_string()).expect("it was just written");
     open_draft(run, &draft).expect("it opens")
 }
 
@@ -49,7 +58,7 @@ fn a_draft_names_the_first_step_that_a_rewind_has_left_behind() {
         let opened = reopened(&session.scenario(), &draft);
         assert_eq!((opened.step_of_other_branch, opened.scenario.steps.len()), (Some(step), 5));
     }
-    draft.steps.truncate(2);
+    draft["steps"].as_array_mut().expect("it is a list").truncate(2);
     assert_eq!(reopened(&session.scenario(), &draft).step_of_other_branch, None);
 }
 
@@ -59,7 +68,7 @@ fn a_draft_with_an_empty_step_or_other_settings_opens_and_says_so() {
     let whole = reopened(&session.scenario(), &draft);
     assert!(whole.unfinished.is_none() && !whole.has_other_settings);
     assert!(reopened(&Scenario { seed: 99, ..sandbox("raft") }, &draft).has_other_settings);
-    draft.steps[1].text.clear();
+    draft["steps"][1]["text"] = json!("");
     let opened = reopened(&session.scenario(), &draft);
     assert!(opened.unfinished.is_some());
     let texts = Vec::from_iter(opened.scenario.steps.into_iter().map(|step| step.text));
@@ -72,7 +81,8 @@ fn a_draft_of_any_protocol_keeps_its_questions_tasks_and_pointers() {
     rows.dedup_by_key(|row| row.protocol);
     let stories = rows.iter().map(|row| library_scenario(row.protocol, row.id).expect("listed"));
     for story in stories.filter(|story| !story.is_swarm()) {
-        let opened = reopened(&story, &authoring::written_story(&open(&story))).scenario;
+        let steps = json!(story).get("steps").cloned().unwrap_or_else(|| json!([]));
+        let opened = reopened(&story, &stored(&open(&story), &steps)).scenario;
         for (place, (was, is)) in story.steps.iter().zip(&opened.steps).enumerate() {
             assert_eq!((&is.text, &is.question), (&was.text, &was.question));
             assert_eq!(

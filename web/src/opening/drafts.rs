@@ -11,7 +11,7 @@ use crate::state::diagram_drafts::{self, DiagramText};
 use crate::state::drafts::{self, DraftKind};
 use faultline_lab::ask::Question;
 use faultline_lab::authoring::{OpenedDraft, open_draft};
-use faultline_lab::{DraftStorage, DraftStore, StoryDraft, diagram, script};
+use faultline_lab::{DraftContent, DraftStorage, StoryDraft, diagram, script, stored_drafts};
 use std::rc::Rc;
 
 /// How many characters of a title are shown.
@@ -42,19 +42,20 @@ pub(crate) enum Content {
 
 /// The scripts, the diagrams, the situations and the stories, each with the latest first.
 pub(crate) fn all() -> Vec<Draft> {
-    let mut store = DraftStore::new(StoredDrafts::STORIES);
+    let mut storage = StoredDrafts::STORIES;
     let of_tab =
         load_setting(StorageKey::StoryDraft).and_then(|it| StoryDraft::from_json(&it).ok());
-    if of_tab.is_some_and(|draft| store.adopt(draft)) {
+    let has_own = of_tab.is_some();
+    let rows = stored_drafts(&mut storage, of_tab);
+    if has_own && rows.iter().all(|row| row.id.is_some()) {
         remove_setting(StorageKey::StoryDraft);
     }
-    let stories = store.rows().into_iter().map(|row| {
-        let content = match store.open(&row.id, None) {
-            Some((story, run)) => Content::Story(story.into(), run.map(Into::into)),
-            None => Content::Unreadable(store.stored_text(&row.id).unwrap_or_default().into()),
+    let stories = rows.into_iter().map(|row| {
+        let content = match row.content {
+            DraftContent::Story(story, run) => Content::Story(story.into(), run.map(Into::into)),
+            DraftContent::Unreadable(text) => Content::Unreadable(text.into()),
         };
-        let id = if row.is_saved { row.id } else { String::new() };
-        Draft { id, changed_at_ms: row.changed_ms, content }
+        Draft { id: row.id.unwrap_or_default(), changed_at_ms: row.changed_ms, content }
     });
     let scripts = DraftKind::Script.all().into_iter();
     let scripts = scripts.map(|it| Draft::new(&it, Content::Script(it.text.as_str().into())));

@@ -90,7 +90,7 @@ pub(super) struct WrittenScenario {
     script: String,
 }
 
-#[derive(Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize)]
 #[serde(rename = "Step", deny_unknown_fields)]
 pub(crate) struct WrittenStep {
     at_us: Time,
@@ -113,7 +113,7 @@ pub(crate) struct WrittenStep {
     exercise: Option<WrittenExercise>,
 }
 
-#[derive(Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize)]
 #[serde(rename = "Question", deny_unknown_fields)]
 struct WrittenQuestion {
     text: String,
@@ -123,7 +123,7 @@ struct WrittenQuestion {
     because: String,
 }
 
-#[derive(Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize)]
 #[serde(rename = "PossibleOutcome", deny_unknown_fields)]
 struct WrittenAnswer {
     text: String,
@@ -135,7 +135,7 @@ struct WrittenAnswer {
     mistake: Option<String>,
 }
 
-#[derive(Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize)]
 #[serde(rename = "Exercise", deny_unknown_fields)]
 struct WrittenExercise {
     text: String,
@@ -156,7 +156,7 @@ struct WrittenExercise {
     shows: String,
 }
 
-#[derive(Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize)]
 #[serde(rename = "Goal", deny_unknown_fields)]
 struct WrittenGoal {
     #[serde(default, skip_serializing_if = "Option::is_none")]

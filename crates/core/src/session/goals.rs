@@ -100,3 +100,20 @@ impl Session {
         goal_keys::wait_left(log, now.events, now.time, Span(wanted), has_workload)
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use crate::{Exercise, Scenario, Session};
+
+    #[test]
+    fn every_goal_on_offer_can_be_set_and_has_a_text() {
+        for protocol in crate::library().iter().map(|row| row.protocol) {
+            let scenario = Scenario::plain(protocol, 1).expect("it exists");
+            let session = Session::open(scenario).expect("it is valid");
+            for (text, goal) in session.possible_goals() {
+                let exercise = Exercise { text: "Do it.".into(), interventions_max: None, goal };
+                assert!(exercise.check(session.about()).is_ok(), "{protocol}: {text}");
+            }
+        }
+    }
+}

@@ -234,18 +234,11 @@ request-field-remove = server
 request-field-learn = server
 request-field-transfer = server
 
-fact-field = { $node }: { $field } { $value }
-fact-role = role
 story-begins = The story is about to begin.
 fact-roles = { $count ->
     [one] one node is { $role }
    *[other] { $count } nodes are { $role }
 }
-fact-at-least = at least { $count ->
-    [one] one node is { $role }
-   *[other] { $count } nodes are { $role }
-}
-fact-holds = “{ $property }” holds
 fact-violated = “{ $property }” is violated
 fact-waits = a client has waited { $time } for an answer
 fact-all-up = all nodes are running

@@ -1,8 +1,8 @@
-//! Writing a story about a run, and keeping it until it is finished.
+//! Opens the drafts of stories that the form editor has stored.
 
 pub mod authoring;
-pub(crate) mod draft_steps;
+pub(crate) mod draft;
 pub(crate) mod draft_store;
-pub(crate) mod editor;
+mod finished;
 mod opened_draft;
 mod unfinished;

@@ -1,7 +1,9 @@
 //! Makes a story of a stored draft and its run, and finds where the two may not fit.
 
-use super::editor::{StoryDraft, has_settings_of_story, with_story};
-use super::unfinished::with_unfinished_story;
+use super::draft::{StagedStep, StoryDraft};
+use super::finished::with_story;
+use super::unfinished::readable_steps;
+use crate::forms::settings;
 use crate::session::Session;
 use crate::{Error, Scenario};
 
@@ -25,22 +27,27 @@ pub fn open_draft(run: Scenario, draft: &StoryDraft) -> Result<OpenedDraft, Erro
     let mut session = Session::open(run)?;
     // Until a long run is open, it shows its trunk and not the branch of the story.
     while session.work(u32::MAX) {}
-    let (scenario, unfinished) = match with_story(&session, draft) {
+    let steps = draft.steps();
+    let mut in_order = steps.clone();
+    in_order.sort_by_key(|(step, _)| step.at_us);
+    let (scenario, unfinished) = match with_story(&session, draft, in_order.clone()) {
         Ok(scenario) => (scenario, None),
-        Err(missing) => (with_unfinished_story(&session, draft)?, Some(missing)),
+        Err(missing) => {
+            (with_story(&session, draft, readable_steps(&session, in_order))?, Some(missing))
+        }
     };
-    let knows_settings = !draft.steps.is_empty() && !draft.settings.is_empty();
+    let knows_settings = !steps.is_empty() && !draft.settings.is_empty();
     Ok(OpenedDraft {
         scenario,
         unfinished,
         has_other_settings: knows_settings && !has_settings_of_story(&session, &draft.settings),
-        step_of_other_branch: step_of_other_branch(&session, draft),
+        step_of_other_branch: step_of_other_branch(&session, &steps),
     })
 }
 
 /// An author who went back and intervened opened a branch without the later interventions, while
 /// all steps stayed.
-fn step_of_other_branch(session: &Session, draft: &StoryDraft) -> Option<usize> {
+fn step_of_other_branch(session: &Session, steps: &[StagedStep]) -> Option<usize> {
     let (mut child, mut left_out) = (session.branch_run(), Vec::new());
     for branch in session.branch_runs().iter().rev() {
         if branch.id == child.parent && branch.id != child.id {
@@ -50,5 +57,30 @@ fn step_of_other_branch(session: &Session, draft: &StoryDraft) -> Option<usize> 
         }
     }
     let first = left_out.into_iter().min()?;
-    draft.steps.iter().position(|step| step.last_moment() >= first)
+    steps.iter().position(|(step, _)| step.last_moment() >= first)
 }
+
+/// The settings on which it depends whether a story fits this run.
+#[must_use]
+pub fn settings_of_story(session: &Session) -> String {
+    let mut all = crate::words::in_english(|| settings::as_text(session));
+    // Interventions are a part of the story.
+    all.pop();
+    let all: Vec<String> = all.into_iter().map(|(name, value)| name + " " + &value).collect();
+    format!("{}, {}", session.opened_scenario().seed, all.join(", "))
+}
+
+/// Whether [`settings_of_story`] once gave this text for the same settings. Only their
+/// values count, because their names may have been reworded since.
+#[must_use]
+pub fn has_settings_of_story(session: &Session, stored: &str) -> bool {
+    fn value(setting: &str) -> Option<&str> {
+        let last = setting.rsplit(' ').find(|word| !matches!(*word, "ms" | "%"))?;
+        (matches!(last, "on" | "off") || last.parse::<u64>().is_ok()).then_some(last)
+    }
+    let today = settings_of_story(session);
+    stored.split(", ").filter_map(value).eq(today.split(", ").filter_map(value))
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,5 +1,4 @@
 use crate::forms::settings;
-use crate::forms::story::authoring;
 use crate::{Command, NodeId, Scenario, ScenarioFile, Session, Time, link};
 use serde_json::{Value, json};
 
@@ -43,17 +42,6 @@ fn a_point_stays_with_its_step_when_others_are_removed() {
     assert_eq!(first_targets(&scenario), ["n1", "", "n2>*"]);
     scenario.steps.drain(..2);
     assert_eq!(first_targets(&scenario), ["n2>*"]);
-}
-
-#[test]
-fn an_edited_story_keeps_its_points() {
-    let session = Session::open(staged()).expect("it is sound");
-    let mut draft = authoring::written_story(&session);
-    draft.steps[2].text = "Three, in other words.".into();
-    draft.move_step(0, Time(20_000));
-    let edited = authoring::with_story(&session, &draft).expect("it is complete");
-    assert_eq!(first_targets(&edited), ["", "n2>*", "n1"]);
-    assert_eq!(edited.staging.name(NodeId(1)), Some("Oslo"));
 }
 
 #[test]
@@ -130,10 +118,6 @@ fn forms_call_nodes_by_their_names() {
     let mut session = Session::open(scenario).expect("it is sound");
     session.apply(Command::RunTo(Time(400_000))).expect("it can be played");
     while session.work(100_000) {}
-    let named = |fact: crate::Fact| Some((NodeId::parse(&fact.condition.value?)?, fact.text));
-    let (node, text) =
-        authoring::facts_of(&session).into_iter().find_map(named).expect("a node has voted");
-    assert!(text.ends_with(&format!(" T{}", node.0 + 1)), "{text}");
     let apart =
         settings::with_group(&session, &[NodeId(1)]).and_then(Session::open).expect("it is sound");
     assert_eq!(settings::network_parts(&apart)[0].1, "T2 | T1, T3, T4, T5");
