@@ -271,11 +271,11 @@ impl World {
 
     /// What the protocol shows in the picture of this moment.
     #[must_use]
-    pub fn illustrate(&self, now: Time, past: &dyn Past, focus: &str) -> Illustration {
+    pub fn illustrate(&self, now: Time, past: &dyn Past, view: &str) -> Illustration {
         let now = now.max(self.state.now);
         let clocks = self.clocks_at(now);
         let flights: Vec<FlightView> = self.flights().collect();
-        let around = (&self.state.members[..], now, &clocks[..], past, focus);
+        let around = (&self.state.members[..], now, &clocks[..], past, view);
         self.protocol.illustrate(around, &flights)
     }
 

@@ -92,7 +92,7 @@ fn dialog(dialog: Dialog, page: &OverlayProps<'_>) -> Html {
                 Subject::Comparison
             } else if !page.shows_run {
                 Subject::Question
-            } else if lab.has_program() || lab.read(Session::is_scripted) {
+            } else if lab.has_program() || lab.read(Session::is_prerecorded) {
                 Subject::OwnWork
             } else {
                 Subject::Run

@@ -107,7 +107,7 @@ fn parts(props: &Props<'_>) -> Parts {
                 send={send.clone()} />
         },
         buttons,
-        hint: lab.read(|it| !it.is_scripted()).then_some(if click_crashes {
+        hint: lab.read(|it| !it.is_prerecorded()).then_some(if click_crashes {
             "page-figure-click"
         } else {
             "page-figure-task"

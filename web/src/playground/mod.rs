@@ -97,7 +97,7 @@ chunk!(playground_panel, crate::playground::PLAYGROUND, crate::playground::Playg
 
 /// The protocol of the run, if it has a playground and the options allow that.
 pub(crate) fn offered(lab: &LabHandle, options: &ViewOptions) -> Option<&'static str> {
-    let is_of_library = !lab.has_program() && !lab.read(Session::is_scripted);
+    let is_of_library = !lab.has_program() && !lab.read(Session::is_prerecorded);
     (is_of_library && options.has_playground()).then(|| lab.read(Session::protocol))
 }
 

@@ -68,7 +68,7 @@ impl Teller<'_> {
     fn loss(&self) -> Verdict {
         let record = self.past.record(self.effects.handler);
         let reason = match record.loss_reason() {
-            _ if self.session.is_scripted() => "card-lost-given",
+            _ if self.session.is_prerecorded() => "card-lost-given",
             LossReason::Overflow => "card-lost-overflow",
             LossReason::Random => "card-lost-chance",
             LossReason::LinkCut => "card-lost-cut",

@@ -46,9 +46,9 @@ pub(super) fn of_illustration(illustration: &mut Illustration, hidden: Hidden<'_
     }
     illustration.tally.take_if(|_| hides("counts"));
     illustration.regions.retain(|_| !hides("areas"));
-    illustration.traces.iter_mut().for_each(|all| all.retain(|it| it.is_arrow || !hides("roles")));
-    for trace in illustration.traces.iter_mut().flatten() {
-        trace.words.take_if(|words| hidden.has_label(words));
+    illustration.trails.iter_mut().for_each(|all| all.retain(|it| it.is_arrow || !hides("roles")));
+    for trail in illustration.trails.iter_mut().flatten() {
+        trail.words.take_if(|words| hidden.has_label(words));
     }
     let Some(graph) = &mut illustration.graph else { return };
     graph.ring.take_if(|_| hides("timers"));

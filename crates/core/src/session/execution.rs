@@ -18,7 +18,8 @@ impl Session {
     /// # Errors
     /// Why the command is impossible. Nothing has changed then.
     pub fn apply(&mut self, command: Command) -> Result<(), Error> {
-        if self.is_scripted() && matches!(command, Command::Intervene(_) | Command::InterveneAll(_))
+        if self.is_prerecorded()
+            && matches!(command, Command::Intervene(_) | Command::InterveneAll(_))
         {
             return Err(Error::new(words::word(&[self.protocol(), "cannot-branch"])));
         }

@@ -279,7 +279,7 @@ impl Session {
 
     /// Whether all of its run is given, so that nothing can intervene.
     #[must_use]
-    pub fn is_scripted(&self) -> bool {
+    pub fn is_prerecorded(&self) -> bool {
         self.is_recording() || self.is_diagram()
     }
 

@@ -1,6 +1,6 @@
 //! The key ring: nodes and keys at their positions on a circle.
 
-use super::{Bars, Cell, Phrase, Tint, Trace};
+use super::{Bars, Cell, Phrase, Tint, Trail};
 use crate::NodeId;
 use alloc::vec::Vec;
 
@@ -16,10 +16,10 @@ pub struct KeyRing {
     /// The keys.
     pub keys: Vec<RingKey>,
     /// Lines across the ring, such as fingers, or the hops of a lookup with their numbers.
-    pub chords: Vec<Trace>,
+    pub chords: Vec<Trail>,
     /// Arrows to the next node clockwise, such as successors, which run around the ring. One that
     /// passes a few nodes leaps over them, and one that passes many leads across the ring.
-    pub rim: Vec<Trace>,
+    pub rim: Vec<Trail>,
     /// A few lines in the middle, or beside the ring; the first is the largest.
     pub centre: Vec<Phrase>,
     /// Whether nodes and keys have their positions written beside them, where there is space.

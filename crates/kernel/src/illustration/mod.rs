@@ -50,7 +50,7 @@ pub struct Illustration {
     /// Areas around nodes that belong together.
     pub regions: Vec<Region>,
     /// Lines that stay, such as who told whom. With `Some`, they are drawn instead of the links.
-    pub traces: Option<Vec<Trace>>,
+    pub trails: Option<Vec<Trail>>,
     /// A line above the nodes with the count that matters, such as the sum of all money.
     pub tally: Option<(Phrase, Tint)>,
     /// When which node gave a client something false or out of date. Such an answer is no success.
@@ -146,7 +146,7 @@ impl Region {
 
 /// A line between two nodes that is no message: a relation, or what has happened.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Trace {
+pub struct Trail {
     /// Where it begins.
     pub from: NodeId,
     /// Where it ends.
@@ -161,7 +161,7 @@ pub struct Trace {
     pub words: Option<Phrase>,
 }
 
-impl Trace {
+impl Trail {
     /// An arrow.
     #[must_use]
     pub fn arrow(from: NodeId, to: NodeId, tint: Tint) -> Self {

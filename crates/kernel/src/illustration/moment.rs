@@ -23,7 +23,7 @@ pub struct Illustrated<'a, P: Protocol> {
     /// What has happened so far.
     pub past: &'a dyn Past,
     /// The id of the view that is wanted; [`Illustrated::view`] reads it.
-    pub focus: &'a str,
+    pub view: &'a str,
     /// What that view is about.
     pub subject: ViewSubject,
 }
@@ -32,7 +32,7 @@ pub struct Illustrated<'a, P: Protocol> {
 pub type InFlight<'a, P> = (NodeId, NodeId, &'a <P as Protocol>::Message);
 
 /// The part of a moment that is the same for every protocol: the members, the true time, what each
-/// clock shows, the past, and the focus.
+/// clock shows, the past, and the view.
 pub type Surroundings<'a> = (&'a [NodeSpec], Time, &'a [Time], &'a dyn Past, &'a str);
 
 impl<'a, P: Protocol> Illustrated<'a, P> {
@@ -42,10 +42,10 @@ impl<'a, P: Protocol> Illustrated<'a, P> {
         config: &'a P::Config,
         storages: &'a [NodeStorage<P>],
         in_flight: Vec<InFlight<'a, P>>,
-        (members, now, clocks, past, focus): Surroundings<'a>,
+        (members, now, clocks, past, view): Surroundings<'a>,
     ) -> Self {
         let subject = past.subject();
-        Self { config, members, storages, in_flight, now, clocks, past, focus, subject }
+        Self { config, members, storages, in_flight, now, clocks, past, view, subject }
     }
 
     /// The view that is wanted. The first of the enum is the usual one, which an empty or unknown
@@ -53,7 +53,7 @@ impl<'a, P: Protocol> Illustrated<'a, P> {
     #[must_use]
     pub fn view<V: Choice>(&self) -> V {
         let mut numbered = (0..).zip(V::NAMES);
-        V::from_number(numbered.find(|(_, id)| **id == self.focus).map_or(0, |(number, _)| number))
+        V::from_number(numbered.find(|(_, id)| **id == self.view).map_or(0, |(number, _)| number))
     }
 
     /// The ids of all nodes, in the order of members.

@@ -122,7 +122,7 @@ impl Mark {
 pub enum Subject {
     /// A node.
     Node(NodeId),
-    /// The way between two nodes: a link, a cut, a trace, or the arrow of a message.
+    /// The way between two nodes: a link, a cut, a trail, or the arrow of a message.
     Link(NodeId, NodeId),
     /// A message.
     Message(MessageId),

@@ -15,7 +15,7 @@ pub(super) fn name(drawing: &mut Drawing<'_>, flights: &[Flight]) {
         message_labels::draw(drawing, flights, true);
         tokens::draw(drawing, flights, true);
     }
-    traces::name(drawing, flights, true);
+    trails::name(drawing, flights, true);
 }
 
 /// Where named messages share their labels, a target that has its arrow is not left out.

@@ -2,7 +2,7 @@
 
 use super::network::has_crash;
 use super::placement::MANY;
-use super::{discs, rings, traces};
+use super::{discs, rings, trails};
 use crate::base::canvas::{Align, Canvas};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect};
@@ -11,7 +11,7 @@ use crate::base::shapes::{Colour, Paint, Subject, colour_or_soft};
 use crate::input::scene::{Condition, MessageState};
 use crate::input::shown_run::ShownRun;
 use crate::signs;
-use faultline_kernel::illustration::{Content, Graph, Tint, Trace};
+use faultline_kernel::illustration::{Content, Graph, Tint, Trail};
 
 const HEIGHT: f32 = 22.0;
 /// On a narrower stage, the legend of discs has a second line.
@@ -19,12 +19,12 @@ const NARROW: f32 = 520.0;
 const SECOND_LINE: f32 = 17.0;
 const SAMPLE: f32 = 13.0;
 
-/// The id of a protocol's text, and the traces that it explains.
-type TraceKind = (&'static str, fn(&Trace) -> bool);
+/// The id of a protocol's text, and the trails that it explains.
+type TrailKind = (&'static str, fn(&Trail) -> bool);
 
-const TRACE_KINDS: [TraceKind; 3] = [
-    ("picture-trace", |trace| !trace.is_weak),
-    ("picture-weak-trace", |trace| trace.is_weak),
+const TRAIL_KINDS: [TrailKind; 3] = [
+    ("picture-trace", |trail| !trail.is_weak),
+    ("picture-weak-trace", |trail| trail.is_weak),
     ("picture-bare-arrow", is_bare_arrow),
 ];
 
@@ -148,15 +148,15 @@ fn has_rings(run: &ShownRun<'_>) -> bool {
 /// What the lines without a label are, their paint, and whether they are arrows.
 fn lines(run: &ShownRun<'_>, graph: &Graph) -> Vec<(String, Paint, bool)> {
     let count = run.present_count();
-    let is_unexplained = |it: &&Trace| graph.arrow_key.iter().all(|(_, tint)| *tint != it.tint);
-    let line = |(id, fits): &TraceKind| {
-        let mut traces = traces::relevant(run).filter(is_unexplained);
-        let trace = traces.find(|it| fits(it) && (it.tint != Tint::Warning || it.is_weak))?;
+    let is_unexplained = |it: &&Trail| graph.arrow_key.iter().all(|(_, tint)| *tint != it.tint);
+    let line = |(id, fits): &TrailKind| {
+        let mut trails = trails::relevant(run).filter(is_unexplained);
+        let trail = trails.find(|it| fits(it) && (it.tint != Tint::Warning || it.is_weak))?;
         let in_view = run.say_if_known(&[run.protocol.id, id, "in", run.direction.view], &[]);
         let name = in_view.or_else(|| run.say_if_known(&[run.protocol.id, id], &[]))?;
-        Some((name, traces::paint(run, trace), traces::has_head(run, trace)))
+        Some((name, trails::paint(run, trail), trails::has_head(run, trail)))
     };
-    let kinds = TRACE_KINDS.iter().filter(|_| count <= traces::NODES_MAX);
+    let kinds = TRAIL_KINDS.iter().filter(|_| count <= trails::NODES_MAX);
     let mut lines: Vec<_> = kinds.filter_map(line).collect();
     for (meaning, tint) in &graph.arrow_key {
         lines.push((run.say(meaning), Paint::line(colour_or_soft(*tint), 1.7), true));
@@ -166,7 +166,7 @@ fn lines(run: &ShownRun<'_>, graph: &Graph) -> Vec<(String, Paint, bool)> {
 }
 
 /// An arrow that has neither words nor the colour of something, so the legend has to explain it.
-fn is_bare_arrow(trace: &Trace) -> bool {
-    let is_grey = matches!(trace.tint, Tint::Quiet | Tint::Plain);
-    trace.is_arrow && is_grey && !trace.is_weak && trace.words.is_none()
+fn is_bare_arrow(trail: &Trail) -> bool {
+    let is_grey = matches!(trail.tint, Tint::Quiet | Tint::Plain);
+    trail.is_arrow && is_grey && !trail.is_weak && trail.words.is_none()
 }

@@ -5,7 +5,7 @@ use super::network::is_cut;
 use super::placement::MANY;
 use super::routes::Route;
 
-use super::{Drawing, centres, labels, traces};
+use super::{Drawing, centres, labels, trails};
 use crate::base::geometry::Rect;
 use crate::base::shapes::{Colour, Paint, Subject};
 use crate::input::scene::{CutLink, LinkKind};
@@ -28,9 +28,9 @@ pub(super) struct Scissors {
 
 pub(super) fn draw(drawing: &mut Drawing<'_>, flights: &[Flight]) -> Vec<Scissors> {
     let (run, scene) = (drawing.run, drawing.run.scene);
-    let traces = traces::shown(drawing);
-    let is_traced =
-        |way| traces.iter().any(|(it, _)| (it.from.min(it.to), it.from.max(it.to)) == way);
+    let trails = trails::shown(drawing);
+    let has_trail =
+        |way| trails.iter().any(|(it, _)| (it.from.min(it.to), it.from.max(it.to)) == way);
     // Once a link is cut, it matters which ones are left.
     let colour = if scene.cut_links.iter().all(|link| scene.is_partitioned(link.from, link.to)) {
         Colour::Rule
@@ -43,7 +43,7 @@ pub(super) fn draw(drawing: &mut Drawing<'_>, flights: &[Flight]) -> Vec<Scissor
         // ends at a wall.
         let stands_for_it =
             |it: &Flight| it.joins(way) && (it.is_past() || it.is_explained || it.is_blocked);
-        if !(is_traced(way) || flights.iter().any(stands_for_it)) {
+        if !(has_trail(way) || flights.iter().any(stands_for_it)) {
             let paint = match scene.link_kind(one, other) {
                 LinkKind::Strong => Paint::line(Colour::Quiet, 1.8),
                 kind => usual.dashed_if(kind == LinkKind::Weak),
@@ -90,9 +90,9 @@ pub(super) fn name_cuts(drawing: &mut Drawing<'_>, cuts: &[Scissors]) {
 /// step points at is always among them, unless a figure has drawn it.
 fn quiet_links(drawing: &Drawing<'_>) -> Vec<(NodeId, NodeId)> {
     let run = drawing.run;
-    let has_traces = run.illustration.traces.is_some();
+    let has_trails = run.illustration.trails.is_some();
     let has_own_links =
-        has_traces && (drawing.graph.disc_lines == 0 || drawing.graph.box_lines.is_some());
+        has_trails && (drawing.graph.disc_lines == 0 || drawing.graph.box_lines.is_some());
     let mut links = Vec::new();
     // They would run through the regions of a view, or clutter the graph beside its figure.
     let has_regions = run.illustration.regions.iter().any(|region| !region.nodes.is_empty());

@@ -206,11 +206,11 @@ impl Strip<'_, '_> {
         let width = deleted.as_ref().map_or(Font::SMALL.width(&text), |entry| {
             entry.chip.width(Font::SMALL_BOLD, DiscLines::INDEXES)
         });
-        // A trace that is wider than its cell keeps off the index before it.
+        // A trail that is wider than its cell keeps off the index before it.
         let shift = Point::new((width - cell.size().x).max(0.0) / 2.0, 0.0);
         let middle = if deleted.is_some() { middle + shift } else { middle };
         let rect = Rect::around(middle, Point::new(width, DiscLines::INDEXES));
-        // The trace of a long entry takes the space of its neighbours' indexes.
+        // The trail of a long entry takes the space of its neighbours' indexes.
         if self.drawing.canvas.taken.iter().any(|taken| taken.gap_to(rect) < 0.0) {
             return;
         }

@@ -8,7 +8,7 @@
 use super::flights::{Fate, Flight};
 use super::nearest_arrow::Arrow;
 use super::placement::MANY;
-use super::{Drawing, labels, traces};
+use super::{Drawing, labels, trails};
 use crate::base::canvas::{Align, Canvas, pill_size};
 use crate::base::cheapest::Cheapest;
 use crate::base::font::Font;
@@ -124,7 +124,7 @@ fn write<'a>(
     // The label of a past message must not jump when another passes.
     let is_past = choices.iter().all(|label| label.flight.is_past());
     let still = if is_past { drawing.standing(flights) } else { flights };
-    let arrows = traces::arrows_with(drawing, still);
+    let arrows = trails::arrows_with(drawing, still);
     let (canvas, area) = (&mut drawing.canvas, drawing.places.nodes.area);
     let mut best = Cheapest::below(limit);
     for label in choices {

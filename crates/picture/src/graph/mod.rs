@@ -47,9 +47,9 @@ mod short_rows;
 mod sides;
 pub(crate) mod table;
 mod tokens;
-mod traces;
-pub(crate) mod traffic;
 mod trails;
+pub(crate) mod traffic;
+mod message_lines;
 mod tubes;
 pub(crate) mod walls;
 
@@ -119,12 +119,12 @@ pub(crate) fn paint(drawing: &mut Drawing<'_>, flights: &[Flight]) -> Ground {
     sides::draw(drawing);
     let regions = regions::draw(&mut drawing.canvas, drawing.run, &drawing.places.with_lines());
     let cuts = links::draw(drawing, flights);
-    traces::draw(drawing, flights);
+    trails::draw(drawing, flights);
     let obstacle = Obstacle::of(drawing);
     if let Some(obstacle) = &obstacle {
         obstacle.draw(drawing);
     }
-    trails::draw(drawing, flights);
+    message_lines::draw(drawing, flights);
     Ground { regions, cuts, obstacle }
 }
 
@@ -142,7 +142,7 @@ pub(crate) fn paint_nodes(drawing: &mut Drawing<'_>) {
 /// Draws the quorums and the dots that pass over a swarm, and names the sides, the regions
 /// and the gauges of links.
 pub(crate) fn name_ground(drawing: &mut Drawing<'_>, ground: &Ground, flights: &[Flight]) {
-    trails::draw_over_swarm(drawing, flights);
+    message_lines::draw_over_swarm(drawing, flights);
     quorums::draw_all(drawing);
     heal_buttons::reserve_all(drawing);
     sides::name(drawing);
@@ -178,6 +178,6 @@ pub(crate) fn name_lines(drawing: &mut Drawing<'_>, ground: &Ground, flights: &[
         explained::name(drawing, flights);
     }
     message_labels::draw(drawing, flights, false);
-    traces::name(drawing, flights, false);
+    trails::name(drawing, flights, false);
     tokens::draw(drawing, flights, false);
 }

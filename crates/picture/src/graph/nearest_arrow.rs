@@ -6,7 +6,7 @@ use faultline_kernel::NodeId;
 /// By how much a label has to be nearer to its own arrow.
 const LEAD_MIN: f32 = 3.0;
 
-/// A message or a trace, as it is drawn.
+/// A message or a trail, as it is drawn.
 #[derive(Clone)]
 pub(super) struct Arrow {
     pub(super) way: (NodeId, NodeId),

@@ -6,7 +6,7 @@ use super::flights::{Fate, Flight, has_arrow_between};
 use super::message_words::of_sending;
 use super::network::is_severed;
 use super::placement::MANY;
-use super::{Drawing, traces};
+use super::{Drawing, trails};
 use crate::base::shapes::{Colour, Subject};
 
 use crate::input::shown_run::ShownRun;
@@ -119,7 +119,7 @@ pub(super) fn add_since_last_step(drawing: &Drawing<'_>, flights: &mut Vec<Fligh
     let mut causes: Vec<Sending> = Vec::new();
     for cause in run.source.causes_of_decisions(first) {
         let is_told =
-            traces::tells_of(run, cause.way) || run.direction.hidden.has_message(cause.kind);
+            trails::tells_of(run, cause.way) || run.direction.hidden.has_message(cause.kind);
         if !is_told && causes.len() < CAUSES_MAX && causes.iter().all(|it| it.way != cause.way) {
             causes.push(cause);
         }
@@ -156,7 +156,7 @@ fn add_refusals(drawing: &Drawing<'_>, flights: &mut Vec<Flight>, first: u32) {
         if sending.kind.exchange_role == ExchangeRole::Refusal
             && !ways.contains(&way)
             && flights.iter().all(|flight| flight.way != way)
-            && !traces::has_words_between(run, way)
+            && !trails::has_words_between(run, way)
         {
             flights.extend(with_words(drawing, sending).filter(Flight::has_arrived));
         }
@@ -184,7 +184,7 @@ fn one_for_each_link(drawing: &Drawing<'_>, flights: &[Flight], first: u32) -> V
                 };
                 chosen.iter().any(is_taken)
                     || flights.iter().any(|it| it.joins(sending.way) && stands_for_it(it))
-                    || traces::has_words_between(run, sending.way)
+                    || trails::has_words_between(run, sending.way)
             };
             if is_wanted && !is_occupied() {
                 chosen.push(sending);
@@ -219,7 +219,7 @@ pub(super) fn of_sentence(drawing: &Drawing<'_>, flights: &[Flight]) -> Option<F
     if sending.kind.routine
         || has_seat
         || is_in_use
-        || traces::has_words_between(run, sending.way)
+        || trails::has_words_between(run, sending.way)
         || is_severed(run.scene, sending.way)
     {
         return None;

@@ -168,7 +168,7 @@ pub(super) fn share(part: u64, whole: u64) -> f32 {
     float(part) / float(whole.max(1))
 }
 
-/// As much of a text as fits. The names and log lines of a trace can have any length.
+/// As much of a text as fits. The names and log lines of a trail can have any length.
 pub(super) fn shortened(mut text: String, font: Font, width: f32) -> String {
     if font.width(&text) > width {
         while text.pop().is_some() && font.width(&text) + font.width("…") > width {}

@@ -8,7 +8,7 @@ use super::chips::Chip;
 use super::flights::{CROSS_RADIUS, Fate, Flight};
 use super::message_labels::{FAN_MIN, says_same};
 use super::nearest_arrow::Arrow;
-use super::{Drawing, chips, traces, trails};
+use super::{Drawing, chips, message_lines, trails};
 use crate::base::canvas::{Align, Canvas};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect};
@@ -64,7 +64,7 @@ pub(super) fn draw(drawing: &mut Drawing<'_>, flights: &[Flight], are_explained:
     if own.is_empty() {
         return;
     }
-    let arrows = traces::arrows_with(drawing, drawing.standing(flights));
+    let arrows = trails::arrows_with(drawing, drawing.standing(flights));
     let crosses = flights.iter().filter(|it| it.fate == Fate::Lost).map(|it| it.route.at(it.share));
     drawing.canvas.taken.extend(crosses.map(|cross| Rect::of(cross).grown(CROSS_RADIUS)));
     // The words of an explained message stand for its body, which would only repeat them.
@@ -195,7 +195,7 @@ fn draw_body(drawing: &mut Drawing<'_>, flight: &Flight, arrows: &[Arrow]) -> Op
         (rect.centre() - middle).length() < 0.1 || own.confusion(*rect, arrows).is_none()
     };
     let rect = places.find(is_clear)?;
-    let mut piece = trails::arriving(flight, "token", cargo(flight));
+    let mut piece = message_lines::arriving(flight, "token", cargo(flight));
     piece.origins.extend(flight.chips.iter().filter_map(|chip| chip.key_at(from)));
     let (tick, to) = (Point::new(rect.left + TICK_RADIUS, rect.centre().y), flight.way.1);
     piece.cargo_places.push((chips::yes_key(to), tick.x - rect.centre().x));
@@ -260,8 +260,8 @@ fn write_name(
     };
     // Words that stand for a body turn into it when they arrive.
     canvas.piece(match is_token && has_body(flight) {
-        true => trails::arriving(flight, "name", cargo(flight)),
-        false => trails::piece(flight, "name"),
+        true => message_lines::arriving(flight, "name", cargo(flight)),
+        false => message_lines::piece(flight, "name"),
     });
     canvas.boxed(rect, size.y / 2.0, paint);
     canvas.text(rect.centre(), Align::Middle, words, font, ink);

@@ -8,7 +8,7 @@ use crate::base::geometry::{Point, Rect, float};
 use crate::base::shapes::{Colour, Paint, Subject, colour_of};
 use crate::graph::routes::Route;
 use crate::signs;
-use faultline_kernel::illustration::{Tint, Trace};
+use faultline_kernel::illustration::{Tint, Trail};
 
 /// How many are drawn at most.
 pub(super) const CHORDS_MAX: usize = 200;
@@ -32,21 +32,21 @@ const WORDED_LENGTH_MIN: f32 = 44.0;
 const WORDS_WIDTH_MAX: f32 = 130.0;
 
 /// Whether a chord tells what has happened, and stands out from those that show a relation.
-pub(super) fn is_news(chord: &Trace) -> bool {
+pub(super) fn is_news(chord: &Trail) -> bool {
     !chord.is_weak && chord.tint != Tint::Quiet
 }
 
-fn colour(chord: &Trace) -> Colour {
+fn colour(chord: &Trail) -> Colour {
     let is_relation = chord.tint == Tint::Quiet && !chord.is_weak;
     if is_relation { Colour::Soft } else { colour_of(chord.tint).unwrap_or(Colour::Ink) }
 }
 
 impl<'a> Stage<'a> {
     /// The chords and the arrows of the rim, with their ways.
-    pub(super) fn chords(&self) -> Vec<(&'a Trace, Route)> {
+    pub(super) fn chords(&self) -> Vec<(&'a Trail, Route)> {
         let across = self.ring.chords.iter().map(|chord| (chord, false));
         let all = across.chain(self.ring.rim.iter().map(|arrow| (arrow, true)));
-        let with_way = |(chord, is_of_rim): (&'a Trace, bool)| {
+        let with_way = |(chord, is_of_rim): (&'a Trail, bool)| {
             let around = is_of_rim.then(|| self.way_around(chord)).flatten();
             Some((chord, around.or_else(|| self.way(chord))?))
         };
@@ -54,7 +54,7 @@ impl<'a> Stage<'a> {
     }
 
     /// The way around the ring. It leaps over the nodes that it passes, unless it is long.
-    fn way_around(&self, arrow: &Trace) -> Option<Route> {
+    fn way_around(&self, arrow: &Trail) -> Option<Route> {
         let seats = Some(&self.seats).filter(|seats| seats.len() <= RIM_NODES_MAX)?;
         let start = self.circle.turn((*seats.get(arrow.from.index())?)?);
         let ahead = |position: u64| (self.circle.turn(position) - start).rem_euclid(1.0);
@@ -75,7 +75,7 @@ impl<'a> Stage<'a> {
         is_free.then(|| Route((0..=pieces).map(at).collect()))
     }
 
-    fn way(&self, chord: &Trace) -> Option<Route> {
+    fn way(&self, chord: &Trail) -> Option<Route> {
         let start = (*self.places.get(chord.from.index())?)?;
         let end = (*self.places.get(chord.to.index())?)?;
         let middle = start.towards(end, 0.5);
@@ -90,7 +90,7 @@ impl<'a> Stage<'a> {
     }
 
     /// Writes the words of chords, in their order, as long as there is space.
-    pub(super) fn name_chords(&self, canvas: &mut Canvas, chords: &[(&Trace, Route)]) {
+    pub(super) fn name_chords(&self, canvas: &mut Canvas, chords: &[(&Trail, Route)]) {
         for (chord, route) in chords {
             let Some(words) = chord.words.as_ref().map(|it| self.run.say(it)) else { continue };
             let size = pill_size(&words);
@@ -121,30 +121,30 @@ impl<'a> Stage<'a> {
 }
 
 /// Small spaces along the first chords that stand out.
-pub(super) fn spaces<'a>(chords: &'a [(&Trace, Route)]) -> impl Iterator<Item = Rect> + 'a {
+pub(super) fn spaces<'a>(chords: &'a [(&Trail, Route)]) -> impl Iterator<Item = Rect> + 'a {
     let news = chords.iter().filter(|it| is_news(it.0)).take(AVOIDED_MAX / 2);
     let points = news.flat_map(|it| (0..=24_u8).map(|step| it.1.at(f32::from(step) / 24.0)));
     points.map(|point| Rect::around(point, Point::new(2.0, 2.0)))
 }
 
 /// How many of the first chords lead through a rectangle.
-pub(super) fn crossing(chords: &[(&Trace, Route)], rect: Rect) -> usize {
+pub(super) fn crossing(chords: &[(&Trail, Route)], rect: Rect) -> usize {
     let crosses =
         |route: &Route| route.0.windows(2).any(|piece| rect.is_crossed(piece[0], piece[1]));
     chords.iter().take(AVOIDED_MAX).filter(|(_, route)| crosses(route)).count()
 }
 
-pub(super) fn paint(chord: &Trace) -> Paint {
+pub(super) fn paint(chord: &Trail) -> Paint {
     Paint::line(colour(chord), if is_news(chord) { 2.8 } else { 1.7 }).dashed_if(chord.is_weak)
 }
 
 /// Whether a chord stands for what got no answer. It ends in a cross.
-pub(super) fn is_in_vain(chord: &Trace) -> bool {
+pub(super) fn is_in_vain(chord: &Trail) -> bool {
     chord.is_weak && chord.tint == Tint::Warning
 }
 
 /// The first chords are in front.
-pub(super) fn draw(canvas: &mut Canvas, chords: &[(&Trace, Route)]) {
+pub(super) fn draw(canvas: &mut Canvas, chords: &[(&Trail, Route)]) {
     for (chord, route) in chords.iter().rev() {
         let paint = paint(chord);
         canvas.begin(Subject::Link(chord.from, chord.to));

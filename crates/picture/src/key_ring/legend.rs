@@ -9,7 +9,7 @@ use crate::base::text_block::TextBlock;
 use crate::cells::SmallBox;
 use crate::graph::routes::Route;
 use crate::signs;
-use faultline_kernel::illustration::{RingPart, Trace};
+use faultline_kernel::illustration::{RingPart, Trail};
 
 /// The height of a line of the legend, and the width of its sample.
 const LINE_HEIGHT: f32 = 19.0;
@@ -45,7 +45,7 @@ impl Stage<'_> {
     /// The lines stand in the column beside the ring if there is one, and else in its middle, where
     /// they hide the fewest chords. Where keys leave too little space, only the first are written.
     /// Returns where the column is still free.
-    pub(super) fn draw_centre(&self, canvas: &mut Canvas, chords: &[(&Trace, Route)]) -> f32 {
+    pub(super) fn draw_centre(&self, canvas: &mut Canvas, chords: &[(&Trail, Route)]) -> f32 {
         let column = self.column.filter(|_| !self.has_others || self.ring.has_nodes_within);
         let mut top = self.column.map_or(0.0, |it| it.top);
         let wrapped = |count: usize, size: f32, share: f32| {

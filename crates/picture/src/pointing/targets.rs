@@ -231,7 +231,7 @@ impl Finder<'_> {
         }
     }
 
-    /// The marks of the messages in flight, or else of the link or trace.
+    /// The marks of the messages in flight, or else of the link or trail.
     fn way(&self, part: Part) -> Vec<usize> {
         let is_message = |mark: &Mark| match mark.subject {
             Subject::Message(name) => part.has_way((name.from, name.to)),

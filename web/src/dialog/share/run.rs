@@ -133,12 +133,13 @@ impl Run {
 
     /// Whether [`Self::story`] has steps. Swarms and diagrams have no journal to make them from.
     pub(super) fn has_steps(&self) -> bool {
-        self.lab().is_some_and(|lab| !lab.read(Session::is_scripted)) || !self.here.steps.is_empty()
+        self.lab().is_some_and(|lab| !lab.read(Session::is_prerecorded))
+            || !self.here.steps.is_empty()
     }
 
     /// Whether it is the user's own work, to which the user can give a title.
     pub(super) fn takes_title(&self) -> bool {
-        self.opens_at_moment && self.lab().is_some_and(|lab| !lab.read(Session::is_scripted))
+        self.opens_at_moment && self.lab().is_some_and(|lab| !lab.read(Session::is_prerecorded))
     }
 
     /// Whether its own story has a next step from here.
@@ -147,7 +148,7 @@ impl Run {
     }
 
     fn can_be_written(&self) -> bool {
-        self.lab().is_some_and(|lab| !lab.has_program() && !lab.read(Session::is_scripted))
+        self.lab().is_some_and(|lab| !lab.has_program() && !lab.read(Session::is_prerecorded))
             && offers_writing(&page_url::view_options())
     }
 

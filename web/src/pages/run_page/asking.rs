@@ -64,7 +64,7 @@ impl RunPage {
     /// Opens the question of the link that has just opened the run, if that run allows it.
     pub(super) fn ask_from_link(&mut self, question: String, behind: Option<Box<Screen>>) {
         let action = UserAction::Ask(Some(question.clone()));
-        if self.lab.has_program() && !action.compares() || self.lab.read(Session::is_scripted) {
+        if self.lab.has_program() && !action.compares() || self.lab.read(Session::is_prerecorded) {
             return;
         }
         if !self.withholds(&action) {

@@ -49,7 +49,7 @@ impl RunPage {
     /// The options for the run.
     pub(super) fn options_of_run(&self, view_options: &ViewOptions) -> ViewOptions {
         if !self.screen.is_place() {
-            let editable = view_options.editable && !self.lab.read(Session::is_scripted);
+            let editable = view_options.editable && !self.lab.read(Session::is_prerecorded);
             return ViewOptions { editable, ..view_options.clone() };
         }
         let ViewOptions { reduced_motion, editable, .. } = *view_options;

@@ -85,7 +85,7 @@ fn view_others(stage: &Props, pictures: &[(&str, String)]) -> Html {
     };
     let lab = &stage.lab;
     let has_picture = |id: &str| pictures.iter().any(|(own, _)| *own == id);
-    let is_simulated = !lab.read(Session::is_scripted);
+    let is_simulated = !lab.read(Session::is_prerecorded);
     let is_of_library = is_simulated && !lab.has_program();
     let compares = is_simulated && stage.editable && offers_solver();
     // Each is left out where a picture, the sequence diagram or *Compare* has the same.

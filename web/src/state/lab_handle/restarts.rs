@@ -37,7 +37,7 @@ impl LabHandle {
         let is_edited = self.read(|shown| shown.opened_scenario().program != *program);
         self.restart(session);
         // The editor of a program or a diagram has its own undo, and must match the run.
-        if is_edited || self.read(Session::is_scripted) {
+        if is_edited || self.read(Session::is_prerecorded) {
             self.0.restarts.take();
         }
     }

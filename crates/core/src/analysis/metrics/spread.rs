@@ -94,11 +94,11 @@ impl MetricEvaluator<'_> {
         if inputs.any(|it| matches!(it.input, Input::Timers { on: false })) {
             rounds = self.recording.play.rounds(knob.trim_end_matches("_ms"), u32::MAX);
         }
-        let is_scripted = rounds.iter().any(|round| round.is_forced);
+        let is_prerecorded = rounds.iter().any(|round| round.is_forced);
         let length = self.period(knob).unwrap_or_default() as u64;
         move |time| {
             let played = rounds.partition_point(|round| round.start <= time) as u64;
-            if is_scripted { Time(played * length) } else { time }
+            if is_prerecorded { Time(played * length) } else { time }
         }
     }
 

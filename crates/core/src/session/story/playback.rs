@@ -79,7 +79,7 @@ impl Session {
     pub fn opens_at_a_moment(&self) -> bool {
         let Scenario { moment, open_us, steps, .. } = &self.scenario;
         let is_within_story = steps.first().is_some_and(|first| *open_us > Some(first.at_us));
-        moment.is_some() || if self.has_story() { is_within_story } else { self.is_scripted() }
+        moment.is_some() || if self.has_story() { is_within_story } else { self.is_prerecorded() }
     }
 
     /// Lets the run play without a reader. Each step of its story stays for the time that it takes

@@ -9,7 +9,7 @@ use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Card, Cell, Content, Graph, Illustrated, Illustration, Phrase, Row, Sign, Structure, Tint,
-    Token, Trace,
+    Token, Trail,
 };
 use faultline_kernel::{MessageView, NodeId};
 
@@ -23,7 +23,7 @@ pub(crate) fn illustrate(moment: &Moment<'_>) -> Illustration {
 
     let mut picture = Illustration { cards: vec![bus_card(bus)], ..Illustration::default() };
     picture.cards.extend(units.iter().map(|unit| unit_card(moment, bus, *unit)));
-    picture.traces = Some(units.iter().map(|unit| wire(moment, bus, *unit)).collect());
+    picture.trails = Some(units.iter().map(|unit| wire(moment, bus, *unit)).collect());
     picture.structure = Structure::Tiers(vec![urgent.into(), vec![BUS], others.into()]);
     picture.has_quiet_clients = true;
     picture.graph = Some(Graph::of_boxes(2).needing(1, vec![BUS]));
@@ -69,11 +69,11 @@ fn unit_card(moment: &Moment<'_>, bus: &Bus, id: NodeId) -> Card {
     card
 }
 
-fn wire(moment: &Moment<'_>, bus: &Bus, id: NodeId) -> Trace {
-    let line = Trace::line(id, BUS);
+fn wire(moment: &Moment<'_>, bus: &Bus, id: NodeId) -> Trail {
+    let line = Trail::line(id, BUS);
     let is_babbling = moment.memory(id).and_then(Node::as_unit).is_some_and(|it| it.is_babbling);
     if bus.sender() == Some(id) {
-        Trace::arrow(id, BUS, Tint::Good)
+        Trail::arrow(id, BUS, Tint::Good)
     } else if is_babbling && moment.config.guardian {
         line.weak().saying(Phrase::new("guarded"))
     } else {

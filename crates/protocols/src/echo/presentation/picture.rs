@@ -8,7 +8,7 @@ use crate::shared::presentation::travel::{carrying, travelling};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Bars, Card, Cell, Content, Density, Figure, FigurePlace, Graph, Illustrated, Illustration,
-    LaneEvent, Lanes, Noted, Phrase, Row, Sign, Structure, Tint, Token, Trace,
+    LaneEvent, Lanes, Noted, Phrase, Row, Sign, Structure, Tint, Token, Trail,
 };
 use faultline_kernel::{Choice, MessageView, NodeId};
 
@@ -48,13 +48,13 @@ fn graph(moment: &Illustrated<'_, Echo>) -> Illustration {
     let link = |id: NodeId| {
         let neighbour = NodeId((id.0 + 1) % moment.config.nodes);
         match moment.memory(id).and_then(|node| node.asking) {
-            Some(_) => Trace::arrow(id, neighbour, Tint::Plain).saying(Phrase::new("awaits-reply")),
-            None => Trace::arrow(id, neighbour, Tint::Quiet),
+            Some(_) => Trail::arrow(id, neighbour, Tint::Plain).saying(Phrase::new("awaits-reply")),
+            None => Trail::arrow(id, neighbour, Tint::Quiet),
         }
     };
     Illustration {
         cards: moment.nodes().map(|(member, _, disk)| card(moment, member.id, disk)).collect(),
-        traces: Some(moment.node_ids().into_iter().map(link).collect()),
+        trails: Some(moment.node_ids().into_iter().map(link).collect()),
         structure: Structure::Ring,
         graph: Some(Graph::of_boxes(2)),
         ..Illustration::default()

@@ -8,7 +8,7 @@ use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Card, Content, Graph, Illustrated, Illustration, Phrase, Row, Sign, Structure, Tint, Token,
-    Trace,
+    Trail,
 };
 use faultline_kernel::{Choice, MessageView, NodeId, NodeSpec};
 
@@ -34,8 +34,8 @@ pub(crate) fn illustrate(moment: &Illustrated<'_, OnionRouting>) -> Illustration
         });
     }
     let route = visit.map(|visit| route(config, visit)).unwrap_or_default();
-    let arrows = route.windows(2).map(|pair| Trace::arrow(pair[0], pair[1], CIRCUIT));
-    picture.traces = Some(arrows.collect());
+    let arrows = route.windows(2).map(|pair| Trail::arrow(pair[0], pair[1], CIRCUIT));
+    picture.trails = Some(arrows.collect());
     picture.structure = Structure::Ring;
     picture.has_quiet_clients = true;
     picture.graph = Some(Graph::of_boxes(2).needing(1, vec![SENDER]));

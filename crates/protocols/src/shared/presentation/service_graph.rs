@@ -5,14 +5,14 @@ use super::service_cards::counted;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Card, Content, Figure, FigurePlace, Graph, Illustrated, Illustration, Phrase, Row, SideCount,
-    Structure, Tint, Trace,
+    Structure, Tint, Trail,
 };
 use faultline_kernel::{NodeId, Protocol};
 
 /// The graph of these boxes and links, which every view of a service starts from.
 pub(crate) fn linked(
     mut cards: Vec<Card>,
-    links: Vec<Trace>,
+    links: Vec<Trail>,
     structure: Structure,
     graph: Graph,
 ) -> Illustration {
@@ -20,7 +20,7 @@ pub(crate) fn linked(
     cards.iter_mut().for_each(|card| card.box_lines = card.box_lines.or(graph.box_lines));
     Illustration {
         cards,
-        traces: Some(links),
+        trails: Some(links),
         structure,
         graph: Some(graph),
         ..Illustration::default()

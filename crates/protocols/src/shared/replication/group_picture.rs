@@ -7,7 +7,7 @@ use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Card, Content, Graph, Illustration, Phrase, Row, Sign, Tint, Trace,
+    Card, Content, Graph, Illustration, Phrase, Row, Sign, Tint, Trail,
 };
 
 /// How many updates a row lists; no card has space for more.
@@ -24,8 +24,8 @@ pub(crate) fn group_graph(
     graph.routine = Some(Phrase::new("ping"));
     let mut picture = Illustration { cards: servers, ..Illustration::default() };
     picture.cards.push(service_card(group, view));
-    let watches = |server| Trace::line(group.view_service(), server);
-    picture.traces = Some(view.servers().map(watches).collect());
+    let watches = |server| Trail::line(group.view_service(), server);
+    picture.trails = Some(view.servers().map(watches).collect());
     picture.hue_field = Some("update");
     picture.graph = Some(graph);
     picture

@@ -10,7 +10,7 @@ use crate::telephone::{Node, Telephone};
 use alloc::vec;
 use faultline_kernel::illustration::{
     Card, Cell, Content, Graph, Illustrated, Illustration, Phrase, Row, Sign, Structure, Tint,
-    Token, Trace,
+    Token, Trail,
 };
 use faultline_kernel::{MessageView, NodeId, NodeSpec};
 
@@ -29,7 +29,7 @@ pub(crate) fn illustrate(moment: &Moment<'_>) -> Illustration {
 
     let picture = Illustration {
         cards: moment.nodes().map(|(member, node, ())| card(moment, member, node)).collect(),
-        traces: Some(links.flatten().collect()),
+        trails: Some(links.flatten().collect()),
         structure: Structure::Tiers(vec![vec![CELLS[0]], phones, vec![CELLS[1]]]),
         has_quiet_clients: true,
         graph: Some(graph),
@@ -73,9 +73,9 @@ fn card(moment: &Moment<'_>, member: &NodeSpec, node: Option<&Node>) -> Card {
 }
 
 /// The circuit that the cell has reserved for the phone, or a thin line if the phone is only there.
-fn link(moment: &Moment<'_>, id: NodeId, cell: NodeId) -> Option<Trace> {
+fn link(moment: &Moment<'_>, id: NodeId, cell: NodeId) -> Option<Trail> {
     let phone = moment.memory(id).and_then(Node::as_phone);
-    let mut line = Trace::line(id, cell);
+    let mut line = Trail::line(id, cell);
     let Some(circuit) = moment.memory(cell).and_then(|node| node.as_cell()?.circuit_of(id)) else {
         return (phone?.cell == cell).then(|| line.weak());
     };

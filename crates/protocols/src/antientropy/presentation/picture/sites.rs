@@ -9,7 +9,7 @@ use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
     Content, Density, Figure, FigurePlace, Illustration, Phrase, Row, SideCount, Structure, Tint,
-    Trace,
+    Trail,
 };
 
 /// Up to so many sites stand in two columns, which leave space for cards even on a phone.
@@ -53,7 +53,7 @@ pub(super) fn with_sources(moment: &Moment<'_>, keys: &[Key]) -> Illustration {
         }
     }
     let taken = keys.iter().flat_map(|key| sources(moment, *key));
-    picture.traces = Some(in_flight(moment).into_iter().chain(taken).collect());
+    picture.trails = Some(in_flight(moment).into_iter().chain(taken).collect());
     picture.has_much_traffic = true;
     if moment.members.len() <= IN_COLUMNS_MAX {
         picture.structure = two_columns(u8::try_from(moment.members.len()).unwrap_or(0));
@@ -74,24 +74,24 @@ fn two_columns(sites: u8) -> Structure {
 }
 
 /// An arrow for each message with versions, which names the first one.
-fn in_flight(moment: &Moment<'_>) -> Vec<Trace> {
+fn in_flight(moment: &Moment<'_>) -> Vec<Trail> {
     let arrow = |(from, to, message): &(NodeId, NodeId, &Message)| {
         let Message::Items { items, .. } = message else { return None };
         let (key, item) = items.first()?;
-        Some(Trace::arrow(*from, *to, tint(item)).saying(version(*key, item)))
+        Some(Trail::arrow(*from, *to, tint(item)).saying(version(*key, item)))
     };
     moment.in_flight.iter().filter_map(arrow).take(ARROWS_MAX).collect()
 }
 
 /// For each site that has a version of a key, an arrow from the site from which it took that.
-fn sources(moment: &Moment<'_>, key: Key) -> Vec<Trace> {
+fn sources(moment: &Moment<'_>, key: Key) -> Vec<Trail> {
     let own = [note::WRITES, note::DELETES, note::AWAKENS_CERTIFICATE];
     let taken = [note::TAKES, note::TAKES_CERTIFICATE, note::TAKES_EARLIER];
     let mut changes = moment.notes(&[own, taken].concat());
     changes.retain(|change| change.value("key") == key.into());
     let sources: BTreeMap<_, _> = changes.iter().map(|it| (it.node, it.node_id("from"))).collect();
     let arrow = |(site, source): (NodeId, Option<NodeId>)| {
-        Some(Trace::arrow(source?, site, tint(store(moment, site).get(&key)?)))
+        Some(Trail::arrow(source?, site, tint(store(moment, site).get(&key)?)))
     };
     sources.into_iter().filter_map(arrow).collect()
 }

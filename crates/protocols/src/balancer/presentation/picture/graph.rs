@@ -11,7 +11,7 @@ use alloc::vec;
 use alloc::vec::Vec;
 use core::iter::{once, repeat};
 use faultline_kernel::illustration::{
-    Card, Cell, Content, Illustration, Phrase, Row, Sign, Structure, Tint, Trace,
+    Card, Cell, Content, Illustration, Phrase, Row, Sign, Structure, Tint, Trail,
 };
 use faultline_kernel::{NodeId, NodeSpec, Span};
 
@@ -25,7 +25,7 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
     let workers = moment.members[1..].iter().map(|member| worker_card(moment, member));
     let mut cards: Vec<Card> = once(balancer_card(moment)).chain(workers).collect();
     let stored =
-        servers.iter().filter_map(|server| Some(Trace::arrow(*server, database?, Tint::Quiet)));
+        servers.iter().filter_map(|server| Some(Trail::arrow(*server, database?, Tint::Quiet)));
     let links = servers.iter().map(|server| belief(moment, *server)).chain(stored).collect();
     let count = servers.len();
     let mut tiers = vec![vec![BALANCER], servers];
@@ -121,12 +121,12 @@ fn worker_card(moment: &Moment<'_>, member: &NodeSpec) -> Card {
 }
 
 /// The link to a server, with what the balancer goes by when it picks one.
-fn belief(moment: &Moment<'_>, node: NodeId) -> Trace {
-    let (config, line) = (moment.config, Trace::line(BALANCER, node));
+fn belief(moment: &Moment<'_>, node: NodeId) -> Trail {
+    let (config, line) = (moment.config, Trail::line(BALANCER, node));
     let Some(server) = known(moment, node) else { return line };
     let silence = moment.clocks[BALANCER.index()].since(server.heard);
     let compares = matches!(config.policy, Policy::LeastRequests | Policy::TwoChoices);
-    let arrow = |tint| Trace::arrow(BALANCER, node, tint);
+    let arrow = |tint| Trail::arrow(BALANCER, node, tint);
     if !server.is_used(config) {
         line.weak().saying(Phrase::new("counts-as-failed"))
     } else if config.check.is_some_and(|check| silence > check + check) {

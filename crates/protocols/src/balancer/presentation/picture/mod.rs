@@ -54,7 +54,7 @@ pub(crate) fn illustrate(moment: &Moment<'_>) -> Illustration {
     if !matches!(view, View::Graph | View::Overview) {
         picture.has_quiet_clients = true;
         // Beside a figure of queues or rates, the loads on the links would be taken for these.
-        let links = picture.traces.iter_mut().flatten();
+        let links = picture.trails.iter_mut().flatten();
         links
             .filter(|link| link.is_arrow && link.tint == Tint::Quiet)
             .for_each(|link| link.words = None);

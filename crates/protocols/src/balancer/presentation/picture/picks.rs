@@ -10,7 +10,7 @@ use alloc::vec;
 use core::iter::repeat;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Bars, Cell, Column, Density, Figure, FigurePlace, Grid, Illustration, Phrase, Row, Tint, Trace,
+    Bars, Cell, Column, Density, Figure, FigurePlace, Grid, Illustration, Phrase, Row, Tint, Trail,
 };
 
 /// How high a pile is at most.
@@ -56,11 +56,11 @@ pub(super) fn mark_next(picture: &mut Illustration, moment: &Moment<'_>) -> Opti
     let least = used.iter().map(|server| load(moment, *server)).min();
     used.retain(|server| Some(load(moment, *server)) == least);
     let (&[next], Policy::LeastRequests) = (&used[..], moment.config.policy) else { return None };
-    for link in picture.traces.iter_mut().flatten().filter(|it| it.from == BALANCER && it.is_arrow)
+    for link in picture.trails.iter_mut().flatten().filter(|it| it.from == BALANCER && it.is_arrow)
     {
         *link = match link.to == next {
-            true => Trace::arrow(BALANCER, next, Tint::Good).saying(Phrase::new("is-next")),
-            false => Trace::line(BALANCER, link.to),
+            true => Trail::arrow(BALANCER, next, Tint::Good).saying(Phrase::new("is-next")),
+            false => Trail::line(BALANCER, link.to),
         };
     }
     Some(next)

@@ -21,7 +21,7 @@ const NAMED_MAX: usize = 3;
 pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
     let (config, mut picture) = (moment.config, nodes(moment));
     let uploads = under_way(moment).map(|it| it.arrow("piece", tint_from(it.from)));
-    picture.traces = (!all_have_file(moment)).then(|| uploads.collect());
+    picture.trails = (!all_have_file(moment)).then(|| uploads.collect());
     let Some(graph) = &mut picture.graph else { return picture };
     graph.count =
         SideCount::Nodes(moment.members.iter().map(|it| has_file(moment, it.id)).collect());

@@ -16,7 +16,7 @@ use crate::bittorrent::{BitTorrent, Disk};
 use crate::shared::presentation::picture_parts::{disc, key_of_discs, show};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Card, Density, Figure, FigurePlace, Illustrated, Illustration, Phrase, Tint, Trace, Tree,
+    Card, Density, Figure, FigurePlace, Illustrated, Illustration, Phrase, Tint, Trail, Tree,
 };
 use faultline_kernel::{Choice, NodeId, Time};
 
@@ -65,7 +65,7 @@ pub(crate) fn illustrate(moment: &Moment<'_>) -> Illustration {
 fn ring(
     moment: &Moment<'_>,
     look: impl Fn(NodeId) -> Option<Card>,
-    mut arrows: Vec<Trace>,
+    mut arrows: Vec<Trail>,
     figure: Figure,
 ) -> Illustration {
     let mut picture = graph::nodes(moment);
@@ -85,7 +85,7 @@ fn ring(
     }
     // The legend shows the first one.
     arrows.sort_by_key(|arrow| arrow.tint != FROM_OTHERS);
-    picture.traces = Some(arrows);
+    picture.trails = Some(arrows);
     show(&mut picture, figure, FigurePlace::Right(46));
     picture.density = (moment.config.leechers <= MAGNIFIED_MAX).then_some(Density::Dense);
     picture
@@ -94,7 +94,7 @@ fn ring(
 fn board_alone(moment: &Moment<'_>, board: Tree) -> Illustration {
     let mut picture = graph::nodes(moment);
     show(&mut picture, Figure::Tree(board), FigurePlace::Alone);
-    picture.traces = Some(Vec::new());
+    picture.trails = Some(Vec::new());
     picture.density = Some(Density::Medium);
     picture
 }
@@ -133,8 +133,8 @@ struct Transfer {
 }
 
 impl Transfer {
-    fn arrow(self, words: &'static str, tint: Tint) -> Trace {
-        Trace::arrow(self.from, self.to, tint).saying(Phrase::new(words).with("piece", self.piece))
+    fn arrow(self, words: &'static str, tint: Tint) -> Trail {
+        Trail::arrow(self.from, self.to, tint).saying(Phrase::new(words).with("piece", self.piece))
     }
 }
 

@@ -9,7 +9,7 @@ use crate::bittorrent::protocol_info::{INFO, note};
 use crate::shared::presentation::past_messages::arrived;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Chart, Figure, FigurePlace, Illustration, Noted, Phrase, Series, Tint, Trace,
+    Chart, Figure, FigurePlace, Illustration, Noted, Phrase, Series, Tint, Trail,
 };
 use faultline_kernel::{NodeId, Span, Value};
 
@@ -33,11 +33,11 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
 }
 
 /// From whom each peer has got a piece.
-pub(super) fn ways_of(moment: &Moment<'_>, piece: Value) -> Vec<Trace> {
+pub(super) fn ways_of(moment: &Moment<'_>, piece: Value) -> Vec<Trail> {
     let way = |got: Noted| {
         let pieces = arrived(moment.past, &INFO, got.node, "piece");
         let from = pieces.iter().find(|arrival| arrival.time == got.time)?.from;
-        let mut way = Trace::arrow(from, got.node, tint_from(from));
+        let mut way = Trail::arrow(from, got.node, tint_from(from));
         way.is_weak = moment.memory(from).is_none();
         let words = Phrase::new(if way.is_weak { "before-leaving" } else { "piece" });
         let is_named = from == FIRST_SEED && moment.config.leechers < GRID_MAX;

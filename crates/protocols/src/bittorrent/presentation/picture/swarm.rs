@@ -14,7 +14,7 @@ use crate::shared::presentation::service_cards::counted;
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Cell, Figure, Grid, Illustration, Phrase, Region, Tint, Trace,
+    Cell, Figure, Grid, Illustration, Phrase, Region, Tint, Trail,
 };
 use faultline_kernel::{NodeId, Span};
 
@@ -30,14 +30,14 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     }
     if let [Transfer { from, to, piece }] = late[..] {
         let has_it = |peer| peer != from && file(moment, peer).pieces.contains(&piece);
-        let line = |holder| Trace::line(holder, to).weak().saying(Phrase::new("not-asked"));
+        let line = |holder| Trail::line(holder, to).weak().saying(Phrase::new("not-asked"));
         arrows.extend(those(&moment.node_ids(), &has_it).into_iter().map(line));
     }
     // A client has only the server to wait for.
     for client in leechers(moment).into_iter().filter(|_| !moment.config.swarm) {
         let is_served = arrows.iter().any(|arrow| arrow.to == client || arrow.from == client);
         if !is_served && !has_file(moment, client) && moment.memory(client).is_some() {
-            arrows.push(Trace::line(client, FIRST_SEED).weak().saying(Phrase::new("waits")));
+            arrows.push(Trail::line(client, FIRST_SEED).weak().saying(Phrase::new("waits")));
         }
     }
     let mut grid = grid(moment);
@@ -58,13 +58,13 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
 }
 
 /// Every way that a piece has taken. One that has brought the whole file says so.
-fn ways_taken(moment: &Moment<'_>) -> Vec<Trace> {
+fn ways_taken(moment: &Moment<'_>) -> Vec<Trail> {
     let mut ways = Vec::new();
     for to in moment.node_ids() {
         let pieces = arrived(moment.past, &INFO, to, "piece");
         let senders: BTreeSet<NodeId> = pieces.iter().map(|piece| piece.from).collect();
         for &from in &senders {
-            let mut way = Trace::arrow(from, to, tint_from(from));
+            let mut way = Trail::arrow(from, to, tint_from(from));
             way.words = (senders.len() == 1).then(|| counted("all-pieces", pieces.len()));
             ways.push(way);
         }
@@ -73,14 +73,14 @@ fn ways_taken(moment: &Moment<'_>) -> Vec<Trace> {
 }
 
 /// The ways of damaged pieces that peers have kept or are sending, and who shuns whom for one.
-fn damage(moment: &Moment<'_>) -> Vec<Trace> {
+fn damage(moment: &Moment<'_>) -> Vec<Trail> {
     let damager = moment.config.damages;
     let kept = moment.notes(&[note::KEEPS_DAMAGED]);
     let ways: BTreeSet<_> =
         kept.iter().filter_map(|it| Some((it.node_id("peer")?, it.node))).collect();
     let tint = |from| if damager == Some(from) { FROM_SEED } else { Tint::Warning };
     let mut arrows: Vec<_> =
-        ways.iter().map(|&(from, to)| Trace::arrow(from, to, tint(from))).collect();
+        ways.iter().map(|&(from, to)| Trail::arrow(from, to, tint(from))).collect();
     for sent in under_way(moment).filter(|sent| !ways.contains(&(sent.from, sent.to))) {
         if damager == Some(sent.from) || file(moment, sent.from).damaged.contains(&sent.piece) {
             arrows.push(sent.arrow("damaged-piece", Tint::Warning));
@@ -88,7 +88,7 @@ fn damage(moment: &Moment<'_>) -> Vec<Trace> {
     }
     for (member, node, _) in moment.nodes() {
         for (&other, _) in node.iter().flat_map(|it| &it.peers).filter(|(_, it)| it.distrusted) {
-            let mut ban = Trace::arrow(member.id, other, Tint::Plain).weak();
+            let mut ban = Trail::arrow(member.id, other, Tint::Plain).weak();
             let words = Phrase::new("shuns").with("node", member.id).with("peer", other);
             ban.words = arrows.iter().all(|arrow| !arrow.is_weak).then_some(words);
             arrows.push(ban);

@@ -7,7 +7,7 @@ use crate::shared::presentation::sentences::those;
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
-use faultline_kernel::illustration::{Chart, Figure, Illustration, Phrase, Series, Tint, Trace};
+use faultline_kernel::illustration::{Chart, Figure, Illustration, Phrase, Series, Tint, Trail};
 
 /// A trade is recent for the time that so many pieces take.
 const RECENT_PIECES: u64 = 8;
@@ -25,9 +25,9 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         let recent = pieces.filter(|piece| moment.now.since(piece.time).0 <= recently);
         for from in recent.map(|piece| piece.from).collect::<BTreeSet<_>>() {
             if Some(to) == rider {
-                ways.push(Trace::arrow(from, to, Tint::Warning));
+                ways.push(Trail::arrow(from, to, Tint::Warning));
             } else if trader == Some(from) || trader == Some(to) {
-                ways.push(Trace::arrow(from, to, FROM_OTHERS));
+                ways.push(Trail::arrow(from, to, FROM_OTHERS));
             }
         }
     }

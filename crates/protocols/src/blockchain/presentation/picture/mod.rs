@@ -80,7 +80,7 @@ pub(crate) fn illustrate(moment: &Moment<'_>) -> Illustration {
         graph.keeps_places = true;
     }
     show(&mut picture, Figure::Tree(figure), place);
-    picture.traces = Some(Vec::new());
+    picture.trails = Some(Vec::new());
     picture.has_quiet_clients = true;
     picture.has_much_traffic = true;
     picture.density = Some(Density::Medium);

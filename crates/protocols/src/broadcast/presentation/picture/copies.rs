@@ -4,7 +4,7 @@ use super::{Latest, ROWS_MAX};
 use crate::broadcast::protocol_info::note;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Bars, Figure, FigurePlace, Illustration, Noted, Phrase, Tint, Trace,
+    Bars, Figure, FigurePlace, Illustration, Noted, Phrase, Tint, Trail,
 };
 
 /// How many of the latest broadcasts have a bar.
@@ -49,7 +49,7 @@ pub(super) fn delivered(latest: &Latest<'_>) -> Illustration {
     bars.level = Some((1, Phrase::new("once")));
     let mut picture = latest.graph();
     // Which links are eager plays no part.
-    picture.traces.iter_mut().flatten().for_each(|link| *link = Trace::line(link.from, link.to));
+    picture.trails.iter_mut().flatten().for_each(|link| *link = Trail::line(link.from, link.to));
     picture.figure = Some(Figure::Bars(bars));
     picture.figure_place = FigurePlace::Right(36);
     picture

@@ -15,7 +15,7 @@ pub(super) fn picture(latest: &Latest<'_>) -> Illustration {
         let since = begun.time.max(moment.now - moment.config.neighbour_timeout);
         changes.retain(|change| change.time >= since);
     }
-    for link in picture.traces.iter_mut().flatten() {
+    for link in picture.trails.iter_mut().flatten() {
         let (kind, id) =
             if link.is_weak { (note::PRUNES, "pruned") } else { (note::GRAFTS, "grafted") };
         let has_changed = changes.iter().filter(|change| change.kind == kind).any(|change| {

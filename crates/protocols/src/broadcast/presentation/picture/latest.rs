@@ -6,7 +6,7 @@ use crate::shared::presentation::picture_parts::{disc, key_of_discs};
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Card, Content, Graph, Illustration, Noted, Phrase, Row, SideCount, Tint, Trace,
+    Card, Content, Graph, Illustration, Noted, Phrase, Row, SideCount, Tint, Trail,
 };
 
 /// Among how many of its last deliveries a node is searched for the latest broadcast.
@@ -53,7 +53,7 @@ impl<'a> Latest<'a> {
         for link in links.iter_mut().filter(|link| !link.is_weak && self.begun.is_some()) {
             link.tint = Tint::Good;
             if let Some((from, to)) = self.deliveries().find(|(from, to)| joins(link, *from, *to)) {
-                *link = Trace::arrow(from, to, Tint::Good);
+                *link = Trail::arrow(from, to, Tint::Good);
             }
         }
         let (mut picture, mut graph) = (Illustration::default(), Graph::default());
@@ -69,7 +69,7 @@ impl<'a> Latest<'a> {
                 SideCount::Nodes(members.map(|it| self.times_delivered(it) > 0).collect());
         }
         picture.graph = Some(graph);
-        picture.traces = Some(links);
+        picture.trails = Some(links);
         picture.has_much_traffic = true;
         picture
     }

@@ -10,7 +10,7 @@ mod traffic;
 use crate::broadcast::Broadcast;
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Density, Illustrated, Illustration, Trace};
+use faultline_kernel::illustration::{Density, Illustrated, Illustration, Trail};
 use faultline_kernel::{Choice, NodeId};
 use latest::Latest;
 
@@ -53,17 +53,17 @@ pub(crate) fn illustrate(moment: &Moment<'_>) -> Illustration {
 }
 
 /// Every link that one of its ends knows. It is weak if one of them takes it for lazy.
-fn links(moment: &Moment<'_>) -> Vec<Trace> {
+fn links(moment: &Moment<'_>) -> Vec<Trail> {
     let mut links = BTreeMap::new();
     for (member, node, _) in moment.nodes() {
         for peer in node.iter().flat_map(|node| &node.active_view) {
             let (from, to) = (member.id.min(peer.id), member.id.max(peer.id));
-            links.entry((from, to)).or_insert_with(|| Trace::line(from, to)).is_weak |= !peer.eager;
+            links.entry((from, to)).or_insert_with(|| Trail::line(from, to)).is_weak |= !peer.eager;
         }
     }
     links.into_values().collect()
 }
 
-fn joins(link: &Trace, one: NodeId, other: NodeId) -> bool {
+fn joins(link: &Trail, one: NodeId, other: NodeId) -> bool {
     [(one, other), (other, one)].contains(&(link.from, link.to))
 }

@@ -8,7 +8,7 @@ use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
     Card, Cell, Column, Density, Figure, FigurePlace, Graph, Grid, Illustration, Noted, Phrase,
-    Tint, Trace,
+    Tint, Trail,
 };
 
 /// How many nodes have a row if the scenario or the reader names some. So few rows stand
@@ -47,13 +47,13 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     // No broadcast plays a part here, so the discs have other meanings than in the graph.
     let graph = Graph { key: key_of_discs(&picture.cards), ..Graph::default() };
     picture.graph = Some(graph);
-    picture.traces = Some(links);
+    picture.trails = Some(links);
     picture.has_much_traffic = true;
     picture
 }
 
 /// The links, of which those stand out that are dead, one-sided, or newer than the last crash.
-fn neighbours(moment: &Moment<'_>) -> Vec<Trace> {
+fn neighbours(moment: &Moment<'_>) -> Vec<Trail> {
     let crashed = moment.past.crashes().pop().map(|(time, _)| time);
     let made = moment.notes(&[note::LINKS]).into_iter().rev().take(REPAIRS_MAX);
     let repairs: Vec<Noted> =

@@ -11,15 +11,15 @@ use crate::shared::presentation::picture_parts::show;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Cell, Column, Figure, FigurePlace, Grid, Illustration, Phrase, Trace,
+    Cell, Column, Figure, FigurePlace, Grid, Illustration, Phrase, Trail,
 };
 
 pub(super) fn add(picture: &mut Illustration, moment: &Moment<'_>, me: NodeId) {
     if moment.config.signed {
         // He counts no reports, so there is nothing for a table.
-        picture.traces = Some(overview::arrows(moment, me, true));
+        picture.trails = Some(overview::arrows(moment, me, true));
     } else {
-        picture.traces = Some(arrows(moment, me));
+        picture.trails = Some(arrows(moment, me));
         keep_only_status(picture);
         show(picture, Figure::Grid(table(moment, me)), FigurePlace::Right(55));
     }
@@ -32,12 +32,12 @@ fn round(moment: &Moment<'_>, me: NodeId) -> usize {
 
 /// His latest round: the orders, then the reports to him, and once these are passed on, what a
 /// traitor has told each loyal lieutenant, and how one of them has passed that on to him.
-fn arrows(moment: &Moment<'_>, me: NodeId) -> Vec<Trace> {
+fn arrows(moment: &Moment<'_>, me: NodeId) -> Vec<Trail> {
     let config = moment.config;
     let told = |from: NodeId, to: NodeId| {
         let path: &[NodeId] = if from == COMMANDER { &[from] } else { &[COMMANDER, from] };
         let arrow =
-            |order: Order| Trace::arrow(from, to, tint(order)).saying(Phrase::of(order.word()));
+            |order: Order| Trail::arrow(from, to, tint(order)).saying(Phrase::of(order.word()));
         let silence = || is_silent(moment, from, to).then(|| silence(from, to));
         heard(moment, to, path).map(arrow).or_else(silence)
     };
@@ -51,7 +51,7 @@ fn arrows(moment: &Moment<'_>, me: NodeId) -> Vec<Trace> {
             let passed_on = loyal.iter().find_map(|via| {
                 let order = heard(moment, me, &[COMMANDER, traitor, *via])?;
                 let words = Phrase::new("passed-on").with("general", traitor);
-                Some(Trace::arrow(*via, me, tint(order)).saying(words.with("order", order.word())))
+                Some(Trail::arrow(*via, me, tint(order)).saying(words.with("order", order.word())))
             });
             loyal.iter().filter_map(|to| told(traitor, *to)).chain(passed_on).collect()
         }

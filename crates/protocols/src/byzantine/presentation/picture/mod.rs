@@ -10,7 +10,7 @@ use crate::byzantine::config::COMMANDER;
 use crate::byzantine::{Byzantine, KnownOrder, Order};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Density, Illustrated, Illustration, Phrase, Sign, Tint, Trace,
+    Density, Illustrated, Illustration, Phrase, Sign, Tint, Trail,
 };
 use faultline_kernel::{Choice, NodeId};
 
@@ -88,8 +88,8 @@ fn is_silent(moment: &Moment<'_>, from: NodeId, to: NodeId) -> bool {
     is_awaited && is_round_over && !has_reported(from)
 }
 
-fn silence(from: NodeId, to: NodeId) -> Trace {
-    Trace::arrow(from, to, Tint::Warning).weak().saying(Phrase::new("silent"))
+fn silence(from: NodeId, to: NodeId) -> Trail {
+    Trail::arrow(from, to, Tint::Warning).weak().saying(Phrase::new("silent"))
 }
 
 fn share(id: &'static str, count: usize, whole: usize) -> Phrase {

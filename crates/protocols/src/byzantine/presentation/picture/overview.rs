@@ -14,7 +14,7 @@ use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
     Cell, Column, Figure, FigurePlace, Grid, Illustration, Noted, Phrase, Sign, Structure, Tint,
-    Trace,
+    Trail,
 };
 
 pub(super) const ORDERS: [Order; 2] = [Order::Attack, Order::Retreat];
@@ -23,7 +23,7 @@ const AROUND_COMMANDER: [[u8; 2]; 4] = [[4, 3], [0, 0], [4, 7], [8, 0]];
 
 pub(super) fn add(picture: &mut Illustration, moment: &Moment<'_>) {
     let lieutenants = moment.config.not_on(&[COMMANDER]);
-    picture.traces = Some(lieutenants.flat_map(|to| arrows(moment, to, are_few(moment))).collect());
+    picture.trails = Some(lieutenants.flat_map(|to| arrows(moment, to, are_few(moment))).collect());
     if !are_few(moment) && !moment.config.signed {
         keep_only_status(picture);
         show(picture, Figure::Grid(table(moment)), FigurePlace::Right(50));
@@ -42,35 +42,35 @@ pub(super) fn forgeries(moment: &Moment<'_>, me: NodeId) -> Vec<Noted> {
 
 /// What the commander has told a lieutenant, and what a loyal one has heard of it from the others.
 /// Unless `is_full`, the arrows have no words and true reports are left out.
-pub(super) fn arrows(moment: &Moment<'_>, to: NodeId, is_full: bool) -> Vec<Trace> {
+pub(super) fn arrows(moment: &Moment<'_>, to: NodeId, is_full: bool) -> Vec<Trail> {
     let config = moment.config;
     let arrow = |from, tint, id, order| {
-        let mut arrow = Trace::arrow(from, to, tint);
+        let mut arrow = Trail::arrow(from, to, tint);
         arrow.words = is_full.then(|| Phrase::new(id).with("order", order));
         arrow
     };
     let [given, passed_on] =
         if config.signed { ["signed", "countersigned"] } else { ["order", "report"] };
-    let mut traces = Vec::from([match heard(moment, to, &[COMMANDER]) {
+    let mut trails = Vec::from([match heard(moment, to, &[COMMANDER]) {
         Some(order) => arrow(COMMANDER, tint(order), given, order.word()),
-        None => Trace::line(COMMANDER, to).weak(),
+        None => Trail::line(COMMANDER, to).weak(),
     }]);
     let forgeries = forgeries(moment, to);
     for from in config.not_on(&[COMMANDER, to]).filter(|_| !config.is_traitor(to)) {
         if let Some(forgery) = forgeries.iter().find(|it| it.node_id("from") == Some(from)) {
-            traces.push(arrow(from, Tint::Warning, "forgery", forgery.value("order")));
+            trails.push(arrow(from, Tint::Warning, "forgery", forgery.value("order")));
         } else if let Some(order) = heard(moment, to, &[COMMANDER, from]) {
             let differs = heard(moment, from, &[COMMANDER]).is_some_and(|told| told != order);
             if differs && config.is_traitor(from) {
-                traces.push(arrow(from, Tint::Warning, "lie", order.word()));
+                trails.push(arrow(from, Tint::Warning, "lie", order.word()));
             } else if is_full {
-                traces.push(arrow(from, tint(order), passed_on, order.word()));
+                trails.push(arrow(from, tint(order), passed_on, order.word()));
             }
         } else if !is_full && is_silent(moment, from, to) {
-            traces.push(silence(from, to));
+            trails.push(silence(from, to));
         }
     }
-    traces
+    trails
 }
 
 /// A row for each loyal lieutenant, with what he counts as the word of each general.

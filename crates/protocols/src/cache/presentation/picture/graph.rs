@@ -9,7 +9,7 @@ use crate::shared::presentation::service_graph::{last_deed, linked, set_status, 
 use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Card, Content, Graph, Illustration, Phrase, Row, Sign, Structure, Tint, Trace,
+    Card, Content, Graph, Illustration, Phrase, Row, Sign, Structure, Tint, Trail,
 };
 use faultline_kernel::{NodeId, NodeSpec, Span};
 
@@ -90,10 +90,10 @@ fn page_row(page: u32, version: u32, tint: Tint) -> Row {
     Row::new(Phrase::default(), Content::Words(Phrase::list(parts), tint))
 }
 
-fn link(moment: &Moment<'_>, edge: NodeId) -> Trace {
+fn link(moment: &Moment<'_>, edge: NodeId) -> Trail {
     match memory(moment, edge).and_then(|edge| edge.reads.values().next()) {
-        Some(read) => Trace::arrow(edge, ORIGIN, Tint::Plain)
+        Some(read) => Trail::arrow(edge, ORIGIN, Tint::Plain)
             .saying(Phrase::new("needs-page").with("page", read.page)),
-        None => Trace::line(edge, ORIGIN),
+        None => Trail::line(edge, ORIGIN),
     }
 }

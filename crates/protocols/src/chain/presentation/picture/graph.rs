@@ -9,7 +9,7 @@ use crate::shared::replication::replica_group::View;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Card, Content, Graph, Illustration, Participation, Phrase, Row, Sign, Structure, Tint, Trace,
+    Card, Content, Graph, Illustration, Participation, Phrase, Row, Sign, Structure, Tint, Trail,
 };
 
 pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
@@ -26,7 +26,7 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
         service.rows.insert(1, Row::disk("chain", servers));
     }
     picture.structure = in_a_row(moment);
-    picture.traces.get_or_insert_default().extend(links(moment));
+    picture.trails.get_or_insert_default().extend(links(moment));
     picture
 }
 
@@ -73,10 +73,10 @@ fn in_a_row(moment: &Moment<'_>) -> Structure {
 }
 
 /// An arrow from each server to the one that it takes to be next.
-pub(super) fn links(moment: &Moment<'_>) -> Vec<Trace> {
+pub(super) fn links(moment: &Moment<'_>) -> Vec<Trail> {
     let arrow = |me| {
         let [_, next] = server(moment, me).filter(|it| it.is_in_chain())?.neighbours();
-        Some(Trace::arrow(me, next?, Tint::Plain))
+        Some(Trail::arrow(me, next?, Tint::Plain))
     };
     moment.config.group.servers().filter_map(arrow).collect()
 }

@@ -67,7 +67,7 @@ fn add_answers(picture: &mut Illustration, moment: &Moment<'_>) {
 /// Leaves only a pale name of the view service, and no numbers of views.
 fn hide_views(picture: &mut Illustration, moment: &Moment<'_>) {
     picture.cards.iter_mut().for_each(|card| card.chip = None);
-    picture.traces = Some(graph::links(moment));
+    picture.trails = Some(graph::links(moment));
     let service = &mut picture.cards[moment.config.group.view_service().index()];
     service.is_idle = true;
     service.rows.clear();

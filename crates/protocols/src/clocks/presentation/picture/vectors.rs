@@ -6,7 +6,7 @@ use crate::shared::presentation::board::captioned;
 use crate::shared::presentation::service_cards::newest;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Cell, Column, Figure, FigurePlace, Grid, Illustration, Phrase, Tint, Trace,
+    Cell, Column, Figure, FigurePlace, Grid, Illustration, Phrase, Tint, Trail,
 };
 
 /// A post that a server has just received without taking over all counters of its vector, and the
@@ -30,10 +30,10 @@ pub(super) fn add(picture: &mut Illustration, moment: &Moment<'_>) {
         let has_received = |post: &&Post| disk(moment, *server).posts.contains(post);
         let post = last.filter(has_received).filter(|post| post.id.node != *server)?;
         let words = Phrase::new("sent-with").with("text", post.text);
-        let arrow = Trace::arrow(post.id.node, *server, Tint::node(post.id.node));
+        let arrow = Trail::arrow(post.id.node, *server, Tint::node(post.id.node));
         Some(arrow.saying(words.with("stamp", post.timestamps.vector.text())))
     };
-    picture.traces = Some(servers.iter().filter_map(way).collect());
+    picture.trails = Some(servers.iter().filter_map(way).collect());
     picture.has_much_traffic = true;
     picture.figure = Some(Figure::Grid(grid));
     picture.figure_place = FigurePlace::Right(46);

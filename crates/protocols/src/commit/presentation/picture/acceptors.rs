@@ -29,7 +29,7 @@ pub(super) fn add(picture: &mut Illustration, moment: &Moment<'_>) {
         [config.participants().collect(), config.acceptors().collect(), [COORDINATOR].into()];
     picture.structure = Structure::Tiers(tiers.into());
     // The coordinator is only one of those who may decide, so no line leads to it.
-    picture.traces = Some(Vec::new());
+    picture.trails = Some(Vec::new());
     picture.has_quiet_clients = true;
     let region = |id, nodes: Vec<NodeId>, tint| {
         let name = Phrase::new(id).with("count", nodes.len() as u64).with("all", config.acceptors);

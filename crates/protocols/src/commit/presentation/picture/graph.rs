@@ -8,7 +8,7 @@ use crate::shared::consensus::quorum::majority;
 use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
-use faultline_kernel::illustration::{Content, Graph, Illustration, Row, SideCount, Trace};
+use faultline_kernel::illustration::{Content, Graph, Illustration, Row, SideCount, Trail};
 
 pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
     let (config, mut picture) = (moment.config, Illustration::default());
@@ -19,8 +19,8 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
         acceptors::add(&mut picture, moment);
         quorums.push((config.acceptors().collect(), majority(config.acceptors) as usize));
     } else {
-        picture.traces =
-            Some(config.participants().map(|it| Trace::line(COORDINATOR, it)).collect());
+        picture.trails =
+            Some(config.participants().map(|it| Trail::line(COORDINATOR, it)).collect());
     }
     let mut graph = Graph::of_boxes(3);
     graph.count = SideCount::Quorums(quorums);

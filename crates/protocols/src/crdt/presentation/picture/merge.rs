@@ -8,7 +8,7 @@ use crate::crdt::Replica;
 use crate::crdt::protocol_info::INFO;
 use crate::shared::presentation::past_messages::{arrived, number};
 use faultline_kernel::NodeId;
-use faultline_kernel::illustration::{Cell, Column, Grid, Illustration, Phrase, Tint, Trace};
+use faultline_kernel::illustration::{Cell, Column, Grid, Illustration, Phrase, Tint, Trail};
 
 /// It shows the last change at the replica that the subject requires, or else the last of all. A
 /// run that cannot be retraced has the parts of all copies instead.
@@ -29,7 +29,7 @@ pub(super) fn add(picture: &mut Illustration, moment: &Moment<'_>, replicas: &[&
             Grid::with_rows(Phrase::new("no-change"), rows.into())
         }
     };
-    picture.traces = Some(change.and_then(|change| way(moment, change)).into_iter().collect());
+    picture.trails = Some(change.and_then(|change| way(moment, change)).into_iter().collect());
     show_grid(picture, moment, grid);
 }
 
@@ -98,7 +98,7 @@ fn has_come_again(moment: &Moment<'_>, change: &Change, from: NodeId, copy: &Rep
 }
 
 /// The way of the copy that was merged. Of a counter, the counts travel and not their sum.
-fn way(moment: &Moment<'_>, change: &Change) -> Option<Trace> {
+fn way(moment: &Moment<'_>, change: &Change) -> Option<Trail> {
     let (from, copy) = change.received.as_ref()?;
     let counts = parts::counts(&moment.node_ids(), &[&copy.data]);
     let words = match counts.len() {
@@ -108,5 +108,5 @@ fn way(moment: &Moment<'_>, change: &Change) -> Option<Trace> {
         }
         _ => carrying(&copy.data),
     };
-    Some(Trace::arrow(*from, change.node, tint(*from)).saying(words))
+    Some(Trail::arrow(*from, change.node, tint(*from)).saying(words))
 }

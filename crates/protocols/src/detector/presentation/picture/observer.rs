@@ -7,7 +7,7 @@ use alloc::vec::Vec;
 use core::iter::repeat_n;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Cell, Column, Density, Figure, FigurePlace, Grid, Illustration, Phrase, Tint, Trace,
+    Cell, Column, Density, Figure, FigurePlace, Grid, Illustration, Phrase, Tint, Trail,
 };
 
 /// How many of the latest heartbeats of each node have a cell.
@@ -22,7 +22,7 @@ pub(super) fn illustrate(moment: &Moment<'_>, observer: NodeId) -> Illustration 
             places.push([middle, 0]);
         } else {
             places.push([columns.next().unwrap_or(0), 1]);
-            links.push(Trace::line(node, observer));
+            links.push(Trail::line(node, observer));
             graph::show_as_watched(&mut picture.cards[node.index()]);
         }
     }
@@ -31,7 +31,7 @@ pub(super) fn illustrate(moment: &Moment<'_>, observer: NodeId) -> Illustration 
         fix_places(&mut picture, places);
         picture.density = Some(Density::Medium);
     }
-    picture.traces = Some(links);
+    picture.trails = Some(links);
     picture.has_much_traffic = true;
     picture
 }

@@ -8,7 +8,7 @@ use crate::shared::presentation::service_cards::millis;
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 use core::iter::successors;
-use faultline_kernel::illustration::{Chart, Illustration, Phrase, Series, Tint, Trace};
+use faultline_kernel::illustration::{Chart, Illustration, Phrase, Series, Tint, Trail};
 use faultline_kernel::{NodeId, Span};
 
 /// How many of the latest suspicions are counted.
@@ -21,10 +21,10 @@ pub(super) fn illustrate(moment: &Moment<'_>, observer: NodeId) -> Illustration 
     let (mut picture, mut suspicions) = (graph::picture(moment, observer), Vec::new());
     for node in moment.node_ids() {
         let arrow =
-            |other| Trace::arrow(node, other, Tint::Warning).saying(Phrase::new("suspicion"));
+            |other| Trail::arrow(node, other, Tint::Warning).saying(Phrase::new("suspicion"));
         suspicions.extend(graph::suspects(moment, node).into_iter().map(arrow));
     }
-    picture.traces = Some(suspicions);
+    picture.trails = Some(suspicions);
     picture.tally = Some((tally(moment), Tint::Plain));
     picture
 }

@@ -7,7 +7,7 @@ use crate::shared::presentation::service_cards::{millis, newest};
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Bars, Chart, Density, Figure, FigurePlace, Illustration, Phrase, Series, Tint, Trace,
+    Bars, Chart, Density, Figure, FigurePlace, Illustration, Phrase, Series, Tint, Trail,
 };
 use faultline_kernel::{Span, Time};
 
@@ -89,7 +89,7 @@ fn as_bars(watch: &Watch<'_>) -> Illustration {
 fn nodes_above(watch: &Watch<'_>, figure: Figure) -> Illustration {
     let mut picture = watch.nodes();
     show(&mut picture, figure, FigurePlace::Right(60));
-    picture.traces = Some(Vec::from([Trace::line(watch.watched, watch.observer)]));
+    picture.trails = Some(Vec::from([Trail::line(watch.watched, watch.observer)]));
     if picture.cards.len() > ROW_MAX {
         return picture;
     }

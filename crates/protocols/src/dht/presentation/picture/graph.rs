@@ -8,7 +8,7 @@ use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Card, Content, Graph, Illustration, Phrase, Row, Structure, Tint, Trace,
+    Card, Content, Graph, Illustration, Phrase, Row, Structure, Tint, Trail,
 };
 
 /// The nodes as discs.
@@ -56,7 +56,7 @@ pub(super) fn picture(
 ) -> Illustration {
     let recent = search.filter(|search| search.is_recent(moment));
     let route = recent.map(|search| search.route(moment)).unwrap_or_default();
-    let mut traces = Vec::new();
+    let mut trails = Vec::new();
     for (card, (member, node, _)) in picture.cards.iter_mut().zip(moment.nodes()) {
         let Some(node) = node else { continue };
         if card.tint == Some(OWNER) {
@@ -66,7 +66,7 @@ pub(super) fn picture(
             (card.tint, card.is_filled) = (Some(OWNER), false);
         }
         card.is_filled |= matches!(node.stage, Stage::Joining(_));
-        traces.extend(node.successors.first().map(|to| arrow(moment, member.id, *to, search)));
+        trails.extend(node.successors.first().map(|to| arrow(moment, member.id, *to, search)));
     }
     if let Some(graph) = &mut picture.graph {
         graph.key = key_of_discs(&picture.cards);
@@ -83,16 +83,16 @@ pub(super) fn picture(
         },
     );
     picture.structure = Structure::Ring;
-    picture.traces = Some(traces);
+    picture.trails = Some(trails);
     picture.tally = Some((tally, Tint::Plain));
     picture
 }
 
 /// The arrow to a successor. It names the first node that it skips, or the key that it passes.
-fn arrow(moment: &Moment<'_>, from: NodeId, to: NodeId, search: Option<&Search>) -> Trace {
+fn arrow(moment: &Moment<'_>, from: NodeId, to: NodeId, search: Option<&Search>) -> Trail {
     let config = moment.config;
     let mut arrow =
-        Trace::arrow(from, to, if is_down(moment, to) { Tint::Warning } else { MEMBER });
+        Trail::arrow(from, to, if is_down(moment, to) { Tint::Warning } else { MEMBER });
     let mut passed = config.others(from).take_while(|other| *other != to);
     if let Some(node) = passed.find(|other| is_down(moment, *other) || is_member(moment, *other)) {
         arrow.words = Some(Phrase::new("skips-node").with("node", node));

@@ -45,7 +45,7 @@ pub(crate) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let search = Search::latest(moment);
     let search = search.as_ref();
     let mut picture = graph::nodes(moment, search);
-    picture.traces = Some(Vec::new());
+    picture.trails = Some(Vec::new());
     let ring = match moment.view() {
         View::Graph => return traffic::with_traffic(graph::picture(moment, search, picture)),
         View::Ring => ring(moment, search, &mut picture.cards),

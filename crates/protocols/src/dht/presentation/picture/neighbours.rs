@@ -8,7 +8,7 @@ use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 use core::iter::successors;
 use faultline_kernel::NodeId;
-use faultline_kernel::illustration::{Cell, KeyRing, Noted, Phrase, RingPart, Tint, Trace};
+use faultline_kernel::illustration::{Cell, KeyRing, Noted, Phrase, RingPart, Tint, Trail};
 
 /// How many lists of successors are shown, and how many nodes of each.
 const LISTS_MAX: usize = 4;
@@ -84,7 +84,7 @@ pub(super) fn add_successors(moment: &Moment<'_>, ring: &mut KeyRing) {
         } else {
             Tint::Quiet
         };
-        let mut arrow = Trace::arrow(from, to, tint);
+        let mut arrow = Trail::arrow(from, to, tint);
         let closes_gap = tint == Tint::Good && !passed.is_empty();
         let is_news = matches!(tint, Tint::Warning | Tint::Plain) || closes_gap;
         arrow.words = (is_news && is_small(moment)).then(|| Phrase::new("successor"));
@@ -112,10 +112,10 @@ pub(super) fn add_news(moment: &Moment<'_>, ring: &mut KeyRing) {
         if let Some(reply) = reply.filter(|reply| reply.node_id("by") == Some(id)) {
             let named = reply.node_id("new").unwrap_or(before);
             let words = Phrase::new("reply").with("node", named);
-            ring.chords.push(Trace::arrow(id, reply.node, health(moment, named)).saying(words));
+            ring.chords.push(Trail::arrow(id, reply.node, health(moment, named)).saying(words));
         } else if is_after_gap || newcomer == Some(before) {
             let words = Phrase::new("predecessor");
-            ring.chords.push(Trace::arrow(id, before, health(moment, before)).saying(words));
+            ring.chords.push(Trail::arrow(id, before, health(moment, before)).saying(words));
         }
     }
 }
@@ -151,7 +151,7 @@ pub(super) fn add_lists(moment: &Moment<'_>, ring: &mut KeyRing) {
         let cells = struck.into_iter().chain(node.successors.iter().take(LISTS_MAX).map(cell));
         ring.lists.push((Phrase::new("list").with("node", id), cells.collect()));
         if let Some(to) = spare.filter(|it| node.successors[0] != *it && !is_small(moment)) {
-            ring.chords.push(Trace::arrow(id, to, Tint::Good).weak());
+            ring.chords.push(Trail::arrow(id, to, Tint::Good).weak());
             ring.legend.push((RingPart::WeakChord, Phrase::new("legend-spare")));
         }
     }

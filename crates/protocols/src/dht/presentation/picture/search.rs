@@ -6,7 +6,7 @@ use crate::dht::node_state::{Found, key_of};
 use crate::dht::protocol_info::note;
 use crate::shared::consensus::ballot::Decree;
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Card, KeyRing, Phrase, RingPart, Tint, Trace};
+use faultline_kernel::illustration::{Card, KeyRing, Phrase, RingPart, Tint, Trail};
 use faultline_kernel::{NodeId, Time};
 
 pub(super) struct Search {
@@ -90,11 +90,11 @@ impl Search {
         let mut last = self.origin;
         for Hop { number, node, is_silent } in self.route(moment) {
             if !is_silent {
-                ring.chords.push(Trace::arrow(last, node, Tint::Plain).saying(Phrase::of(number)));
+                ring.chords.push(Trail::arrow(last, node, Tint::Plain).saying(Phrase::of(number)));
                 ring.legend.push((RingPart::Chord, Phrase::new("legend-hop")));
                 last = node;
             } else if self.found.is_none() && number == self.hops {
-                let question = Trace::arrow(last, node, Tint::Warning).weak();
+                let question = Trail::arrow(last, node, Tint::Warning).weak();
                 ring.chords.push(question.saying(about("question")));
                 ring.legend.push((RingPart::WeakChord, Phrase::new("legend-no-answer")));
             } else {
@@ -111,29 +111,29 @@ impl Search {
         ring.centre
             .push(right.map_or(about("hops"), |it| Phrase::new("belongs").with("owner", it)));
         ring.chords.push(match right {
-            Some(_) => Trace::arrow(last, owner, Tint::Warning).saying(about("names-wrong-owner")),
-            None => Trace::arrow(last, owner, Tint::Good).saying(about("names-owner")),
+            Some(_) => Trail::arrow(last, owner, Tint::Warning).saying(about("names-wrong-owner")),
+            None => Trail::arrow(last, owner, Tint::Good).saying(about("names-owner")),
         });
     }
 
     /// The other fingers of the node that has named the last hop; or, if that hop is silent, the
     /// node that could be asked instead.
     fn add_choices(&self, moment: &Moment<'_>, ring: &mut KeyRing) {
-        let Some(Trace { from, to, is_weak, .. }) = ring.chords.last().cloned() else { return };
+        let Some(Trail { from, to, is_weak, .. }) = ring.chords.last().cloned() else { return };
         let Some(node) = moment.memory(from).filter(|_| !is_small(moment)) else { return };
         if is_weak {
             let lookup = node.lookups.values().find(|lookup| lookup.since == self.since);
             let distance =
                 |it: &&NodeId| moment.config.position(**it).distance_to(key_of(self.text));
             let next = lookup.and_then(|lookup| lookup.others.iter().min_by_key(distance));
-            let spare = next.map(|next| Trace::arrow(from, *next, Tint::Quiet).weak());
+            let spare = next.map(|next| Trail::arrow(from, *next, Tint::Quiet).weak());
             return ring.chords.extend(spare.map(|arrow| arrow.saying(Phrase::new("not-asked"))));
         }
         let mut fingers: Vec<NodeId> = node.fingers.iter().flatten().copied().collect();
         fingers.dedup();
         fingers.retain(|finger| *finger != to && node.successors.first() != Some(finger));
         for finger in fingers {
-            ring.chords.push(Trace::arrow(from, finger, MEMBER).weak());
+            ring.chords.push(Trail::arrow(from, finger, MEMBER).weak());
             ring.legend.push((RingPart::WeakChord, Phrase::new("legend-finger")));
         }
     }

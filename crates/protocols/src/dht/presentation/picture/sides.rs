@@ -6,7 +6,7 @@ use super::{Moment, circle};
 use crate::shared::presentation::service_cards::counted;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
-use faultline_kernel::illustration::{Illustration, KeyRing, Phrase, Tint, Trace};
+use faultline_kernel::illustration::{Illustration, KeyRing, Phrase, Tint, Trail};
 
 /// One circle has the nodes that a partition has cut off, or without one those that have left the
 /// first ring. In a story no node may move, so there it has those that the story names. A successor
@@ -30,7 +30,7 @@ pub(super) fn circles(
                 continue;
             };
             let arrows = if nodes.contains(&next) { &mut ring.rim } else { &mut across };
-            arrows.push(Trace::arrow(node, next, Tint::Quiet));
+            arrows.push(Trail::arrow(node, next, Tint::Quiet));
         }
         let number = rings.number_of(*nodes.first()?).filter(|_| rings.count() > 1);
         ring.centre.extend(number.map(|number| Phrase::new("ring").with("number", number as u64)));
@@ -42,6 +42,6 @@ pub(super) fn circles(
     let mut first = sides.next().unwrap_or_default();
     first.beside.extend(sides);
     picture.tally = Some((counted("rings", rings.count()), Tint::Plain));
-    picture.traces = Some(across);
+    picture.trails = Some(across);
     first
 }

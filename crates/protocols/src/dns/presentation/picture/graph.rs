@@ -10,7 +10,7 @@ use crate::shared::presentation::service_graph::{last_deed, linked, set_status, 
 use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Card, Content, Graph, Illustration, Phrase, Row, Sign, Structure, Tint, Trace,
+    Card, Content, Graph, Illustration, Phrase, Row, Sign, Structure, Tint, Trail,
 };
 use faultline_kernel::{NodeId, NodeSpec, Span};
 
@@ -55,11 +55,11 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
     linked(cards, links, Structure::Tiers(tiers), graph)
 }
 
-pub(super) fn delegations(moment: &Moment<'_>) -> Vec<Trace> {
+pub(super) fn delegations(moment: &Moment<'_>) -> Vec<Trail> {
     let config = moment.config;
     let delegation = |zones: &[Zone]| {
         let arrow =
-            Trace::arrow(config.server_of(zones[0]), config.server_of(zones[1]), Tint::Plain);
+            Trail::arrow(config.server_of(zones[0]), config.server_of(zones[1]), Tint::Plain);
         arrow.saying(Phrase::new("delegates"))
     };
     Zone::ALL.windows(2).map(delegation).collect()
@@ -73,13 +73,13 @@ fn first_zone(moment: &Moment<'_>, node: NodeId) -> Zone {
 }
 
 /// The server that a resolver is waiting for, or else the one that it would ask first.
-fn link(moment: &Moment<'_>, node: NodeId) -> Trace {
+fn link(moment: &Moment<'_>, node: NodeId) -> Trail {
     let lookups = memory(moment, node).into_iter().flat_map(|it| it.lookups.values());
     if let Some(lookup) = lookups.min_by_key(|lookup| lookup.since) {
-        let arrow = Trace::arrow(node, moment.config.server_of(lookup.zone), Tint::Plain);
+        let arrow = Trail::arrow(node, moment.config.server_of(lookup.zone), Tint::Plain);
         return arrow.saying(Phrase::new("awaits-reply"));
     }
-    Trace::line(node, moment.config.server_of(first_zone(moment, node)))
+    Trail::line(node, moment.config.server_of(first_zone(moment, node)))
 }
 
 fn card(moment: &Moment<'_>, member: &NodeSpec) -> Card {

@@ -12,7 +12,7 @@ use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Cell, Column, Content, Density, Figure, FigurePlace, Grid, Illustration, InFlight, Phrase, Row,
-    Tint, Trace,
+    Tint, Trail,
 };
 use faultline_kernel::{NodeId, Value};
 
@@ -42,19 +42,19 @@ pub(super) fn add(
     let flying: Vec<u32> = moment.in_flight.iter().filter_map(guess).collect();
 
     // Of the resolver's links, only those of the answers that compete are drawn.
-    let forged = Trace::arrow(stranger, resolver, Tint::Warning);
-    let traces = picture.traces.insert(graph::delegations(moment));
-    traces.iter_mut().for_each(|delegation| delegation.words = None);
-    traces.push(match number {
+    let forged = Trail::arrow(stranger, resolver, Tint::Warning);
+    let trails = picture.trails.insert(graph::delegations(moment));
+    trails.iter_mut().for_each(|delegation| delegation.words = None);
+    trails.push(match number {
         _ if answered_by == Some(stranger) => forged.saying(about("guess-fits")),
         Some(_) if !flying.is_empty() => forged.saying(counted("forged-answers", flying.len())),
         Some(number) if has_begun && number >= GUESSES.into() => {
             forged.saying(Phrase::new("wrong-numbers").with("count", GUESSES))
         }
-        Some(_) | None => Trace::line(stranger, resolver).weak(),
+        Some(_) | None => Trail::line(stranger, resolver).weak(),
     });
     if let Some(server) = answered_by.filter(|node| *node != stranger) {
-        traces.push(Trace::arrow(server, resolver, Tint::Good).saying(about("true-answer")));
+        trails.push(Trail::arrow(server, resolver, Tint::Good).saying(about("true-answer")));
     }
 
     keep_rows_of(picture, &[]);

@@ -7,7 +7,7 @@ use crate::election::config::Algorithm;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
     Card, Content, Graph, Illustration, Participation, Phrase, Row, SideCount, Sign, Structure,
-    Tint, Trace,
+    Tint, Trail,
 };
 
 pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
@@ -19,12 +19,12 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
         ..Illustration::default()
     };
     let arrow = |&me: &NodeId| match config.algorithm {
-        Algorithm::Ring => Some(Trace::arrow(me, config.after(me, 1), Tint::Quiet)),
+        Algorithm::Ring => Some(Trail::arrow(me, config.after(me, 1), Tint::Quiet)),
         Algorithm::Bully => {
-            settled_leader(moment, me).map(|leader| Trace::arrow(me, leader, tint(config, leader)))
+            settled_leader(moment, me).map(|leader| Trail::arrow(me, leader, tint(config, leader)))
         }
     };
-    picture.traces = Some(servers.iter().filter_map(arrow).filter(|it| it.from != it.to).collect());
+    picture.trails = Some(servers.iter().filter_map(arrow).filter(|it| it.from != it.to).collect());
 
     let leads = |&me: &NodeId| moment.memory(me).is_some_and(|node| node.leader == Some(me));
     let mut graph = Graph::of_boxes(1);

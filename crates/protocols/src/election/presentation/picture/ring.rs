@@ -6,7 +6,7 @@ use crate::election::{Message, RingMessage};
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Card, Illustration, Noted, Participation, Phrase, Tint, Trace,
+    Card, Illustration, Noted, Participation, Phrase, Tint, Trail,
 };
 
 /// What a server has done with a number.
@@ -47,11 +47,11 @@ pub(super) fn deeds(moment: &Moment<'_>) -> Vec<Deed> {
 pub(super) fn add(picture: &mut Illustration, moment: &Moment<'_>, deeds: &[Deed]) {
     let servers = moment.node_ids();
     picture.has_much_traffic = true;
-    picture.traces = Some(servers.iter().map(|server| link(moment, deeds, *server)).collect());
+    picture.trails = Some(servers.iter().map(|server| link(moment, deeds, *server)).collect());
 }
 
 /// The link to the next server, with what has gone that way last and what became of it.
-fn link(moment: &Moment<'_>, deeds: &[Deed], server: NodeId) -> Trace {
+fn link(moment: &Moment<'_>, deeds: &[Deed], server: NodeId) -> Trail {
     let (config, next) = (moment.config, moment.config.after(server, 1));
     // A number may still wait for the message before it to be acknowledged.
     let is_in_use = moment.memory(server).is_some_and(|node| node.outgoing.len() > 1)
@@ -61,14 +61,14 @@ fn link(moment: &Moment<'_>, deeds: &[Deed], server: NodeId) -> Trace {
         });
     let sent = deeds.iter().rfind(|deed| deed.server == server && deed.is_sending());
     let Some(&Deed { number, .. }) = sent.filter(|_| !is_in_use) else {
-        return Trace::arrow(server, next, Tint::Quiet);
+        return Trail::arrow(server, next, Tint::Quiet);
     };
     let leader = settled_leader(moment, server);
     if let Some(leader) = leader.filter(|_| leader == settled_leader(moment, next)) {
         let words = Phrase::new("announced").with("number", config.number(leader));
-        return Trace::arrow(server, next, tint(config, leader)).saying(words);
+        return Trail::arrow(server, next, tint(config, leader)).saying(words);
     }
-    let arrow = Trace::arrow(server, next, hue(config, number));
+    let arrow = Trail::arrow(server, next, hue(config, number));
     let fate = deeds.iter().rfind(|deed| deed.server == next && deed.number == number);
     let id = match fate.map(|deed| deed.kind) {
         Some(note::STOPS) => "is-stopped",

@@ -12,7 +12,7 @@ use crate::shared::declare::role_groups::nodes;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Cell, Column, Figure, FigurePlace, Grid, Illustration, Phrase, SideCount, Sign, Structure,
-    Tint, Trace,
+    Tint, Trail,
 };
 use faultline_kernel::{NodeId, Value};
 
@@ -45,21 +45,21 @@ pub(super) fn picture(moment: &Moment<'_>, ballots: &Ballots) -> Illustration {
     };
     // Once a value is chosen, the table has all that matters of where it came from.
     let sources = acceptors.iter().filter_map(|acceptor| source(ballots, *acceptor));
-    picture.traces = Some(sources.filter(|_| ballots.choices.is_empty()).collect());
+    picture.trails = Some(sources.filter(|_| ballots.choices.is_empty()).collect());
     picture.figure = Some(Figure::Grid(grid(moment, ballots)));
     picture.figure_place = FigurePlace::Right(TABLE_SHARE);
     picture
 }
 
 /// An arrow to an acceptor from the node whose value it has accepted, until the next round begins.
-fn source(ballots: &Ballots, acceptor: NodeId) -> Option<Trace> {
+fn source(ballots: &Ballots, acceptor: NodeId) -> Option<Trail> {
     let vote = ballots.of_node(acceptor).rfind(|deed| deed.vote().is_some())?;
     let latest = ballots.deeds.iter().rfind(|it| it.act == Act::Starts || it.begins_phase_2())?;
     let value = vote.vote().filter(|_| latest.ballot == vote.ballot && latest.time <= vote.time)?;
     let proposal = ballots.in_ballot(vote.ballot).find(|deed| deed.proposal() == Some(value));
     let sender =
         proposal.or_else(|| ballots.deeds.iter().find(|it| it.act == Act::Sends(value)))?;
-    Some(Trace::arrow(sender.node, acceptor, Tint::Of(value)))
+    Some(Trail::arrow(sender.node, acceptor, Tint::Of(value)))
 }
 
 /// The earlier rounds that have votes, and then the latest with its reports.

@@ -5,7 +5,7 @@ use crate::generals::protocol_info::note;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Cell, Column, Density, Figure, FigurePlace, Grid, Illustration, Phrase, Sign, Tint, Trace,
+    Cell, Column, Density, Figure, FigurePlace, Grid, Illustration, Phrase, Sign, Tint, Trail,
 };
 
 /// How many of the latest messages have a row, and how many of their messengers a cell.
@@ -23,7 +23,7 @@ pub(super) struct Sending {
 
 pub(super) fn add(picture: &mut Illustration, moment: &Moment<'_>) {
     let sendings = latest_sendings(moment);
-    picture.traces =
+    picture.trails =
         Some(sendings.last().and_then(|last| arrow(moment, last)).into_iter().collect());
     picture.has_much_traffic = true;
     picture.figure = Some(Figure::Grid(grid(moment, &sendings)));
@@ -52,11 +52,11 @@ pub(super) fn latest_sendings(moment: &Moment<'_>) -> Vec<Sending> {
 }
 
 /// The arrow of a message, unless all its messengers were caught.
-fn arrow(moment: &Moment<'_>, sending: &Sending) -> Option<Trace> {
+fn arrow(moment: &Moment<'_>, sending: &Sending) -> Option<Trail> {
     let &Sending { general, number, arrived, on_way, .. } = sending;
     let share =
         |id, count| Phrase::new(id).with("count", count).with("all", moment.config.messengers);
-    let arrow = Trace::arrow(general, other(general), Tint::Good);
+    let arrow = Trail::arrow(general, other(general), Tint::Good);
     if on_way > 0 {
         return Some(arrow.weak().saying(share("under-way", on_way)));
     }

@@ -7,7 +7,7 @@ use crate::shared::presentation::box_lines::keep_only_status;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Bars, Card, Density, Figure, FigurePlace, Illustration, Noted, Phrase, Sign, Tint, Trace,
+    Bars, Card, Density, Figure, FigurePlace, Illustration, Noted, Phrase, Sign, Tint, Trail,
 };
 
 /// How many of the latest nights are counted.
@@ -20,7 +20,7 @@ pub(super) fn add(picture: &mut Illustration, moment: &Moment<'_>) {
         *card = Card::new(Sign::new("Tent"), card.name.take());
         card.status = Some(Phrase::new("rule").with("wanted", wanted));
     }
-    picture.traces = Some(losses(moment));
+    picture.trails = Some(losses(moment));
     picture.has_much_traffic = true;
     picture.figure = Some(Figure::Bars(outcomes(moment)));
     picture.figure_place = FigurePlace::Below(55);
@@ -28,7 +28,7 @@ pub(super) fn add(picture: &mut Illustration, moment: &Moment<'_>) {
 }
 
 /// How many plans were caught, and how many of the first confirmations.
-fn losses(moment: &Moment<'_>) -> Vec<Trace> {
+fn losses(moment: &Moment<'_>) -> Vec<Trail> {
     let notes = moment.notes(&SENDINGS);
     let plans = notes.iter().enumerate().filter(|(_, note)| note.kind == note::PLANS);
     let first = plans.rev().nth(NIGHTS_MAX - 1).map_or(0, |(place, _)| place);
@@ -38,7 +38,7 @@ fn losses(moment: &Moment<'_>) -> Vec<Trace> {
     let arrow = |number, from, id, tint| {
         let caught = sent(number).saturating_sub(sent(number + 1));
         let words = Phrase::new(id).with("sent", sent(number)).with("caught", caught);
-        Trace::arrow(from, other(from), tint).saying(words)
+        Trail::arrow(from, other(from), tint).saying(words)
     };
     let plans = arrow(1, FIRST, "plans-caught", Tint::Plain);
     let replies = arrow(2, other(FIRST), "replies-caught", Tint::Warning);

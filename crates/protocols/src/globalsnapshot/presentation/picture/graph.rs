@@ -7,7 +7,7 @@ use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Card, Cell, Content, Graph, Illustration, Phrase, Row, Sign, Tint, Trace,
+    Card, Cell, Content, Graph, Illustration, Phrase, Row, Sign, Tint, Trail,
 };
 
 pub(super) fn picture(moment: &Moment<'_>, count: &Count<'_>) -> Illustration {
@@ -16,9 +16,9 @@ pub(super) fn picture(moment: &Moment<'_>, count: &Count<'_>) -> Illustration {
     let pairs = servers.iter().flat_map(|one| servers[..one.index()].iter().map(|it| (*it, *one)));
     let channel = |(one, other)| {
         let stuck = stuck(moment, count, one, other).or_else(|| stuck(moment, count, other, one));
-        stuck.unwrap_or_else(|| Trace::line(one, other))
+        stuck.unwrap_or_else(|| Trail::line(one, other))
     };
-    picture.traces = Some(pairs.map(channel).collect());
+    picture.trails = Some(pairs.map(channel).collect());
     picture.tally = Some(count.sum(moment));
     let mut graph = Graph::of_boxes(3).needing(servers.len(), servers);
     graph.routine = Some(Phrase::new("routine"));
@@ -75,7 +75,7 @@ fn awaited(label: &'static str, servers: &[NodeId]) -> Row {
 }
 
 /// An arrow for the next message on a channel, if it was lost and waits to be sent again.
-fn stuck(moment: &Moment<'_>, count: &Count<'_>, from: NodeId, to: NodeId) -> Option<Trace> {
+fn stuck(moment: &Moment<'_>, count: &Count<'_>, from: NodeId, to: NodeId) -> Option<Trail> {
     let received = count.disks[to.index()].channels.get(from.index())?.received;
     let outgoing = count.disks[from.index()].channels.get(to.index())?;
     let words = match outgoing.unacknowledged.get(&(received + 1))? {
@@ -86,5 +86,5 @@ fn stuck(moment: &Moment<'_>, count: &Count<'_>, from: NodeId, to: NodeId) -> Op
     };
     let is_moving =
         moment.in_flight.iter().any(|(sender, receiver, _)| (*sender, *receiver) == (from, to));
-    (!is_moving).then(|| Trace::arrow(from, to, Tint::Warning).weak().saying(words))
+    (!is_moving).then(|| Trail::arrow(from, to, Tint::Warning).weak().saying(words))
 }

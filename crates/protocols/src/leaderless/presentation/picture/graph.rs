@@ -47,7 +47,7 @@ pub(super) fn picture(moment: &Moment<'_>, requests: &[ClientRequest]) -> Illust
     picture.structure = Structure::Ring;
     picture.hue_field = Some("copy value");
     picture.has_much_traffic = true;
-    picture.traces = Some(Vec::new());
+    picture.trails = Some(Vec::new());
     picture
 }
 

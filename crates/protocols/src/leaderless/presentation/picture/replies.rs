@@ -7,7 +7,7 @@ use crate::shared::kv::kv_picture::{field, hue_of};
 use crate::shared::kv::kv_requests::name;
 use crate::shared::presentation::recent_past::RecentPast;
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Arrival, Illustration, Phrase, Tint, Trace};
+use faultline_kernel::illustration::{Arrival, Illustration, Phrase, Tint, Trail};
 use faultline_kernel::{NodeId, ShortText, Value};
 
 /// An arrow for each reply that has counted, and a weak line to the other replicas that were asked.
@@ -22,11 +22,11 @@ pub(super) fn add(
     let replies = counted_for(moment, read);
     let confirmed = write.filter(|write| write.done.is_some_and(|done| done < read.asked));
     let newest = confirmed.and_then(|write| write.written).map(|value| label(read.key, &value));
-    let traces = picture.traces.get_or_insert_default();
+    let trails = picture.trails.get_or_insert_default();
     for node in moment.node_ids() {
         let Some(reply) = replies.iter().find(|reply| reply.from == node) else {
             if read.answered.is_some() && node != read.node && moment.config.is_replica(node) {
-                traces.push(Trace::line(read.node, node).weak());
+                trails.push(Trail::line(read.node, node).weak());
             }
             continue;
         };
@@ -37,9 +37,9 @@ pub(super) fn add(
         let words = copy.map(|copy| Phrase::new(id).with("copy", copy));
         if node != read.node {
             let tint = if is_old { Tint::Warning } else { copy.map_or(Tint::Plain, hue_of) };
-            let mut arrow = Trace::arrow(node, read.node, tint);
+            let mut arrow = Trail::arrow(node, read.node, tint);
             arrow.words = words;
-            traces.push(arrow);
+            trails.push(arrow);
         } else {
             // The reply of the coordinator to itself has no arrow.
             let card = &mut picture.cards[node.index()];

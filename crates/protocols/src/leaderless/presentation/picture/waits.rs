@@ -8,7 +8,7 @@ use crate::shared::presentation::picture_parts::{latest_bars, show};
 use crate::shared::presentation::service_cards::newest;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Arrival, Bars, Content, Figure, FigurePlace, Illustration, Phrase, SideCount, Tint, Trace,
+    Arrival, Bars, Content, Figure, FigurePlace, Illustration, Phrase, SideCount, Tint, Trail,
 };
 use faultline_kernel::{NodeId, Span, Value};
 
@@ -135,7 +135,7 @@ fn add_links(picture: &mut Illustration, moment: &Moment<'_>, requests: &[Client
     for replica in moment.config.replicas().filter(|replica| *replica != hub) {
         let its = || replies.iter().filter(|reply| reply.from == replica);
         let time = its().map(round_trip).min();
-        let mut link = Trace::line(hub, replica);
+        let mut link = Trail::line(hub, replica);
         link.is_weak = open.is_some() && its().all(|reply| reply.asked != open);
         if moment.members.len() > FEW {
             let times = time.or(open.map(|asked| moment.now.since(asked))).zip(best);
@@ -153,6 +153,6 @@ fn add_links(picture: &mut Illustration, moment: &Moment<'_>, requests: &[Client
         } else if moment.memory(replica).is_some() {
             link.words = time.map(|time| Phrase::new("round-trip").with("count", millis(time)));
         }
-        picture.traces.get_or_insert_default().push(link);
+        picture.trails.get_or_insert_default().push(link);
     }
 }

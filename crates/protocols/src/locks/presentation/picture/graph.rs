@@ -7,7 +7,7 @@ use crate::shared::presentation::service_graph::{linked, needing_each};
 use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
-use faultline_kernel::illustration::{Illustration, Phrase, Structure, Tint, Trace};
+use faultline_kernel::illustration::{Illustration, Phrase, Structure, Tint, Trail};
 
 pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
     let workers = moment.node_ids().split_off(FIRST_WORKER.index());
@@ -21,10 +21,10 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
 }
 
 /// A worker's lease, and an arrow to the node that it is waiting for.
-fn links(moment: &Moment<'_>, worker: NodeId) -> Vec<Trace> {
+fn links(moment: &Moment<'_>, worker: NodeId) -> Vec<Trail> {
     let task = cards::task(moment, worker);
-    let waits_for = |node| Trace::arrow(worker, node, Tint::Plain).saying(Phrase::new("waits"));
-    let mut store = Trace::line(worker, STORE);
+    let waits_for = |node| Trail::arrow(worker, node, Tint::Plain).saying(Phrase::new("waits"));
+    let mut store = Trail::line(worker, STORE);
     let mut service = from_service(moment, worker, task.map_or(0, WorkerTask::token));
     match task.map(|task| task.phase) {
         Some(TaskPhase::Reading | TaskPhase::Writing(_)) => store = waits_for(STORE),
@@ -34,14 +34,14 @@ fn links(moment: &Moment<'_>, worker: NodeId) -> Vec<Trace> {
     if moment.config.compare_and_set { vec![store] } else { vec![store, service] }
 }
 
-fn from_service(moment: &Moment<'_>, worker: NodeId, own_token: u64) -> Trace {
+fn from_service(moment: &Moment<'_>, worker: NodeId, own_token: u64) -> Trail {
     let lock = &moment.storages[LOCK_SERVICE.index()].disk.lock;
-    let arrow = |tint| Trace::arrow(LOCK_SERVICE, worker, tint);
+    let arrow = |tint| Trail::arrow(LOCK_SERVICE, worker, tint);
     if lock.holder == Some(worker) {
         arrow(Tint::Hue(lock.token)).saying(Phrase::new("lends").with("token", lock.token))
     } else if own_token > 0 {
         arrow(Tint::Warning).weak().saying(Phrase::new("has-expired"))
     } else {
-        Trace::line(LOCK_SERVICE, worker)
+        Trail::line(LOCK_SERVICE, worker)
     }
 }

@@ -10,7 +10,7 @@ use crate::shared::presentation::service_graph::{last_deed, linked, queue_row};
 use alloc::vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Card, Cell, Content, Graph, Illustration, Phrase, Row, Sign, Structure, Tint, Trace,
+    Card, Cell, Content, Graph, Illustration, Phrase, Row, Sign, Structure, Tint, Trail,
 };
 
 /// What the last note of a server means while it has mail in its queue, and once it has none.
@@ -36,7 +36,7 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
     let cards = servers.iter().map(|server| card(moment, *server)).collect();
     let link = |pair: &[NodeId]| {
         let waiting = waits(moment, pair[0], pair[1]).or_else(|| waits(moment, pair[1], pair[0]));
-        waiting.unwrap_or(Trace::line(pair[0], pair[1]))
+        waiting.unwrap_or(Trail::line(pair[0], pair[1]))
     };
     let links = servers.windows(2).map(link).collect();
     let chain = Structure::Tiers(servers.iter().map(|server| vec![*server]).collect());
@@ -86,7 +86,7 @@ fn cell(mail: &Mail, is_delivered: bool) -> Cell {
     Cell::new(text, tint, is_delivered)
 }
 
-fn waits(moment: &Moment<'_>, server: NodeId, next: NodeId) -> Option<Trace> {
+fn waits(moment: &Moment<'_>, server: NodeId, next: NodeId) -> Option<Trail> {
     let mut queue = moment.memory(server)?.durable.queue.iter();
     let mail = queue.find(|queued| next_server(server, queued.mail.to) == Some(next))?.mail;
     let mut notes = moment.notes(&[note::KEEPS, note::RETURNS, note::TRIES_AGAIN]);
@@ -94,5 +94,5 @@ fn waits(moment: &Moment<'_>, server: NodeId, next: NodeId) -> Option<Trace> {
     let retries = notes.iter().rev().take_while(|noted| noted.kind == note::TRIES_AGAIN).count();
     let tint = if retries > 0 { Tint::Warning } else { Tint::Plain };
     let attempt = Phrase::new("attempt").with("number", retries as u64 + 1);
-    Some(Trace::arrow(server, next, tint).saying(attempt))
+    Some(Trail::arrow(server, next, tint).saying(attempt))
 }

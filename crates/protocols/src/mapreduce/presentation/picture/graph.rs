@@ -11,7 +11,7 @@ use alloc::vec;
 use alloc::vec::Vec;
 use core::cmp::Reverse;
 use faultline_kernel::illustration::{
-    Card, Cell, Content, Illustration, Phrase, Row, Sign, Structure, Tint, Trace,
+    Card, Cell, Content, Illustration, Phrase, Row, Sign, Structure, Tint, Trail,
 };
 use faultline_kernel::{NodeId, ShortText};
 
@@ -81,8 +81,8 @@ fn output(moment: &Moment<'_>, id: NodeId) -> Content {
 }
 
 /// The task that a worker was given, or for how long it has not answered the coordinator's pings.
-fn link(moment: &Moment<'_>, id: NodeId) -> Trace {
-    let (line, arrow) = (Trace::line(COORDINATOR, id), |tint| Trace::arrow(COORDINATOR, id, tint));
+fn link(moment: &Moment<'_>, id: NodeId) -> Trail {
+    let (line, arrow) = (Trail::line(COORDINATOR, id), |tint| Trail::arrow(COORDINATOR, id, tint));
     let Some(coordinator) = coordinator(moment) else { return line };
     let Some(record) = coordinator.workers.get(&id) else { return line };
     let silence = moment.clocks[COORDINATOR.index()].since(record.heard_at);

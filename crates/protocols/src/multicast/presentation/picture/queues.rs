@@ -9,7 +9,7 @@ use crate::shared::presentation::box_lines::set_box_lines;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Cell, Column, Density, Figure, FigurePlace, Grid, Illustration, Noted, Phrase, Sign, Tint,
-    Trace,
+    Trail,
 };
 use faultline_kernel::{NodeId, Value};
 
@@ -35,7 +35,7 @@ pub(super) fn complete(
     let is_small = rows.len() <= MAGNIFIED_MAX;
     if has_timestamps && is_small {
         picture.tally = Some(last_choice(journal));
-        picture.traces = Some(round(journal).unwrap_or_default());
+        picture.trails = Some(round(journal).unwrap_or_default());
     }
     // The table has the messages.
     for (card, disk) in picture.cards.iter_mut().zip(&journal.disks) {
@@ -101,12 +101,12 @@ fn last_choice(journal: &Journal<'_>) -> (Phrase, Tint) {
 
 /// For that message, or else for the first one: the proposal of each server, until the final
 /// timestamp has reached it.
-fn round(journal: &Journal<'_>) -> Option<Vec<Trace>> {
+fn round(journal: &Journal<'_>) -> Option<Vec<Trail>> {
     let agreed = journal.notes_of(&[note::AGREES]).next_back();
     let about = agreed.or_else(|| journal.notes_of(&[note::PROPOSES]).next())?;
     let text = about.value("text");
     let sender = journal.sending(text, about.time)?.node;
-    let trace = |proposal: &Noted| {
+    let trail = |proposal: &Noted| {
         let disk = journal.disks[proposal.node.index()];
         let mut places = held_back(disk).filter(|message| text_of(message) == text);
         let is_open = places.any(|it| disk.places.get(&it.id).is_none_or(|it| !it.is_final));
@@ -114,7 +114,7 @@ fn round(journal: &Journal<'_>) -> Option<Vec<Trace>> {
             Some(agreed) => (sender, proposal.node, timestamp_label("final-for", agreed)),
             None => (proposal.node, sender, timestamp_label("proposal-for", proposal)),
         };
-        Trace::arrow(from, to, journal.tint(text)).saying(words.with("text", text))
+        Trail::arrow(from, to, journal.tint(text)).saying(words.with("text", text))
     };
-    Some(proposals(journal, text).iter().filter(|note| note.node != sender).map(trace).collect())
+    Some(proposals(journal, text).iter().filter(|note| note.node != sender).map(trail).collect())
 }

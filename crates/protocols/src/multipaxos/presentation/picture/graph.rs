@@ -12,7 +12,7 @@ use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
     Card, Cell, Column, Content, Figure, FigurePlace, Graph, Grid, Illustration, Participation,
-    Phrase, Row, Sign, Tint, Trace,
+    Phrase, Row, Sign, Tint, Trail,
 };
 
 /// How many of the last slots a strip or the table has.
@@ -54,8 +54,8 @@ pub(super) fn of_servers(moment: &Moment<'_>, rows: u8) -> Illustration {
         ..Illustration::default()
     };
     let to_leader =
-        moment.nodes().filter_map(|(member, node, _)| Some(Trace::line(node?.leader?, member.id)));
-    picture.traces = Some(to_leader.filter(|line| line.from != line.to).collect());
+        moment.nodes().filter_map(|(member, node, _)| Some(Trail::line(node?.leader?, member.id)));
+    picture.trails = Some(to_leader.filter(|line| line.from != line.to).collect());
     picture.hue_field = Some("ballot");
 
     let quorums = [moment.config.phase1_quorum, moment.config.phase2_quorum];

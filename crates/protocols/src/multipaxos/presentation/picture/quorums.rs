@@ -49,7 +49,7 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
         graph.count = SideCount::None;
         graph.keeps_places = true;
     }
-    picture.traces = Some(Vec::new());
+    picture.trails = Some(Vec::new());
     // In a zigzag, quorums of neighbours lie side by side.
     let columns = (0..=u8::MAX).take(moment.members.len());
     picture.structure = Structure::Places(columns.map(|column| [column, column % 2]).collect());

@@ -5,14 +5,14 @@ use crate::mutex::config::{Algorithm, COORDINATOR};
 use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
-use faultline_kernel::illustration::{Graph, Illustration, Phrase, Tint, Trace};
+use faultline_kernel::illustration::{Graph, Illustration, Phrase, Tint, Trail};
 
 pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
     let (config, servers) = (moment.config, moment.node_ids());
     let mut picture = Illustration {
         cards: servers.iter().map(|server| cards::card(moment, *server)).collect(),
         has_quiet_clients: true,
-        traces: Some(traces(moment)),
+        trails: Some(trails(moment)),
         ..Illustration::default()
     };
 
@@ -42,12 +42,12 @@ pub(super) fn who_is_inside(moment: &Moment<'_>) -> (Phrase, Tint) {
 }
 
 /// The ring of the token, or else who waits for whom and the links to a coordinator.
-fn traces(moment: &Moment<'_>) -> Vec<Trace> {
+fn trails(moment: &Moment<'_>) -> Vec<Trail> {
     let (config, servers) = (moment.config, moment.node_ids().into_iter());
     if config.algorithm == Algorithm::TokenRing {
-        return servers.map(|it| Trace::arrow(it, config.successor(it), Tint::Quiet)).collect();
+        return servers.map(|it| Trail::arrow(it, config.successor(it), Tint::Quiet)).collect();
     }
-    let mut traces = Vec::new();
+    let mut trails = Vec::new();
     let holder = cards::durable(moment, COORDINATOR).granted.map(|grant| grant.request.node);
     for server in servers {
         let request = request_of(moment, server).filter(|request| !request.inside);
@@ -56,16 +56,16 @@ fn traces(moment: &Moment<'_>) -> Vec<Trace> {
         if config.algorithm == Algorithm::Coordinator && server != COORDINATOR && awaited.is_empty()
         {
             let grant =
-                Trace::arrow(COORDINATOR, server, tint(server)).saying(Phrase::new("granted-to"));
-            traces.push(if holder == Some(server) {
+                Trail::arrow(COORDINATOR, server, tint(server)).saying(Phrase::new("granted-to"));
+            trails.push(if holder == Some(server) {
                 grant
             } else {
-                Trace::line(server, COORDINATOR)
+                Trail::line(server, COORDINATOR)
             });
         } else if awaited.len() < FEW as usize {
-            let arrows = awaited.into_iter().map(|other| Trace::arrow(server, other, tint(server)));
-            traces.extend(arrows.map(|arrow| arrow.weak().saying(Phrase::new("waits-for"))));
+            let arrows = awaited.into_iter().map(|other| Trail::arrow(server, other, tint(server)));
+            trails.extend(arrows.map(|arrow| arrow.weak().saying(Phrase::new("waits-for"))));
         }
     }
-    traces
+    trails
 }

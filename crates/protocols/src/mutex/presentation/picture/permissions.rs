@@ -35,7 +35,7 @@ pub(super) fn add(picture: &mut Illustration, moment: &Moment<'_>) {
     keep_only_status(picture);
     show(picture, Figure::Grid(table), FigurePlace::Right(TABLE_SHARE));
     picture.has_much_traffic = true;
-    picture.traces = Some(waiting::traces(moment));
+    picture.trails = Some(waiting::trails(moment));
     picture.density = density(moment, Density::Medium);
 }
 

@@ -8,7 +8,7 @@ use crate::shared::presentation::box_lines::set_box_lines;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Card, Cell, Content, Illustration, Phrase, Region, Row, Structure, Tint, Trace,
+    Card, Cell, Content, Illustration, Phrase, Region, Row, Structure, Tint, Trail,
 };
 
 /// How many quorums are drawn as areas.
@@ -28,7 +28,7 @@ pub(super) fn add(picture: &mut Illustration, moment: &Moment<'_>) {
         describe_blockage(card, moment, node, &stuck);
     }
     picture.tally = Some((cost(moment), Tint::Plain));
-    picture.traces = Some(traces(moment));
+    picture.trails = Some(trails(moment));
     if config.algorithm == Algorithm::Maekawa {
         replace_quorum_rows(picture, moment);
     }
@@ -140,13 +140,13 @@ fn quorums(moment: &Moment<'_>) -> Vec<Region> {
 }
 
 /// Who waits for whom, and the links along which servers ask.
-pub(super) fn traces(moment: &Moment<'_>) -> Vec<Trace> {
+pub(super) fn trails(moment: &Moment<'_>) -> Vec<Trail> {
     let config = moment.config;
     let stuck = stuck_requests(moment);
-    let mut traces: Vec<Trace> = Vec::new();
+    let mut trails: Vec<Trail> = Vec::new();
     let mut add = |from: NodeId, to: NodeId, id, tint| {
-        if from != to && !traces.iter().any(|trace| (trace.from, trace.to) == (from, to)) {
-            traces.push(Trace::arrow(from, to, tint).saying(Phrase::new(id)));
+        if from != to && !trails.iter().any(|trail| (trail.from, trail.to) == (from, to)) {
+            trails.push(Trail::arrow(from, to, tint).saying(Phrase::new(id)));
         }
     };
     for request in requests(moment) {
@@ -170,20 +170,20 @@ pub(super) fn traces(moment: &Moment<'_>) -> Vec<Trace> {
     }
     if config.algorithm == Algorithm::Coordinator {
         let is_unlinked =
-            |node: &NodeId| *node != COORDINATOR && traces.iter().all(|it| it.from != *node);
+            |node: &NodeId| *node != COORDINATOR && trails.iter().all(|it| it.from != *node);
         let servers = moment.node_ids().into_iter().filter(is_unlinked);
-        let spokes: Vec<Trace> = servers.map(|server| spoke(moment, server)).collect();
-        return [spokes, traces].concat();
+        let spokes: Vec<Trail> = servers.map(|server| spoke(moment, server)).collect();
+        return [spokes, trails].concat();
     }
-    traces
+    trails
 }
 
 /// The link of a server to the coordinator. While none wants to enter, it counts their messages.
-fn spoke(moment: &Moment<'_>, server: NodeId) -> Trace {
+fn spoke(moment: &Moment<'_>, server: NodeId) -> Trail {
     if moment.memory(COORDINATOR).is_some() && holder(moment, COORDINATOR) == Some(server) {
-        return Trace::arrow(COORDINATOR, server, tint(server)).saying(Phrase::new("granted-to"));
+        return Trail::arrow(COORDINATOR, server, tint(server)).saying(Phrase::new("granted-to"));
     }
-    let mut line = Trace::line(server, COORDINATOR);
+    let mut line = Trail::line(server, COORDINATOR);
     line.is_weak = moment.memory(COORDINATOR).is_none();
     if line.is_weak || requests(moment).next().is_some() || moment.config.nodes > SEVERAL {
         return line;

@@ -9,7 +9,7 @@ use crate::shared::presentation::service_cards::counted;
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
-use faultline_kernel::illustration::{Branch, Cell, Phrase, Tint, Trace};
+use faultline_kernel::illustration::{Branch, Cell, Phrase, Tint, Trail};
 
 /// How many bids are computed for a picture at most.
 const BIDS_MAX: u32 = 2_000;
@@ -148,14 +148,14 @@ impl<'a> Cluster<'a> {
     }
 
     /// An arrow for the keys that have gone from one server to another.
-    pub(super) fn arrows(&self) -> Vec<Trace> {
+    pub(super) fn arrows(&self) -> Vec<Trail> {
         let mut counts: BTreeMap<Move, usize> = BTreeMap::new();
         for way in self.keys.iter().filter_map(Key::moved) {
             *counts.entry(way).or_default() += 1;
         }
         let arrow = |(way, count): (Move, usize)| {
             let tint = if self.is_needless(way) { Tint::Warning } else { Tint::Plain };
-            Trace::arrow(way.from, way.to, tint).saying(counted("key-count", count))
+            Trail::arrow(way.from, way.to, tint).saying(counted("key-count", count))
         };
         counts.into_iter().map(arrow).collect()
     }

@@ -10,7 +10,7 @@ use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Card, Cell, Graph, Illustration, Participation, Phrase, Row, Sign, Structure, Tint, Trace,
+    Card, Cell, Graph, Illustration, Participation, Phrase, Row, Sign, Structure, Tint, Trail,
 };
 
 pub(super) fn picture(cluster: &Cluster<'_>) -> Illustration {
@@ -84,13 +84,13 @@ fn keys(cluster: &Cluster<'_>, server: NodeId, asked: Option<u64>) -> Option<Row
 }
 
 /// The line from the router to a server on its list, with what the router wants from it.
-fn link(cluster: &Cluster<'_>, server: NodeId) -> Option<Trace> {
-    let arrow = Trace::arrow(ROUTER, server, tint(server));
+fn link(cluster: &Cluster<'_>, server: NodeId) -> Option<Trail> {
+    let arrow = Trail::arrow(ROUTER, server, tint(server));
     if let Some(open) = cluster.open_request().filter(|open| open.server == Some(server)) {
         Some(arrow.weak().saying(Phrase::new("waits-for-key").with("key", open.key)))
     } else if cluster.router.is_some_and(|router| router.change.unfinished.contains(&server)) {
         Some(arrow.weak().saying(Phrase::new("waits-for")))
     } else {
-        cluster.list.contains(server).then(|| Trace::line(ROUTER, server))
+        cluster.list.contains(server).then(|| Trail::line(ROUTER, server))
     }
 }

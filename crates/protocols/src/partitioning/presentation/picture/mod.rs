@@ -54,7 +54,7 @@ pub(crate) fn illustrate(moment: &Moment<'_>) -> Illustration {
     picture.has_quiet_clients = true;
     picture.has_much_traffic = true;
     // The figures say what moves, and who waits for whom.
-    picture.traces = Some(Vec::new());
+    picture.trails = Some(Vec::new());
     picture.tally = None;
     let has_bins = config.servers <= COLUMNS_MAX && config.keys <= KEYS_SHOWN_MAX;
     picture.figure = Some(match view {
@@ -63,7 +63,7 @@ pub(crate) fn illustrate(moment: &Moment<'_>) -> Illustration {
         }
         View::Keys | View::List if !has_bins => {
             picture.tally = Some((cluster.summary(), Tint::Plain));
-            picture.traces = Some(cluster.arrows());
+            picture.trails = Some(cluster.arrows());
             return picture;
         }
         View::Keys if config.rule == Rule::Rendezvous => Figure::Tree(bins::with_bids(&cluster)),

@@ -19,7 +19,7 @@ use crate::shared::consensus::ballot_deeds::{
 use crate::shared::declare::role_groups::nodes;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Density, Figure, FigurePlace, Illustrated, Illustration, Lanes, Noted, Tint, TokenReader, Trace,
+    Density, Figure, FigurePlace, Illustrated, Illustration, Lanes, Noted, Tint, TokenReader, Trail,
 };
 use faultline_kernel::{Choice, NodeId};
 
@@ -141,17 +141,17 @@ fn of_lanes(moment: &Moment<'_>, ballots: &Ballots, mut lanes: Lanes) -> Illustr
 
 /// An arrow from each proposer to those that have accepted its value: in a ballot that has chosen
 /// it, or else in the last one with a vote.
-fn sources(ballots: &Ballots) -> Vec<Trace> {
+fn sources(ballots: &Ballots) -> Vec<Trail> {
     let last = ballots.deeds.iter().rfind(|deed| deed.vote().is_some()).map(|deed| deed.ballot);
     let choices = ballots.first_choices();
     let is_shown = |ballot| Some(ballot) == last || choices.iter().any(|it| it.ballot == ballot);
-    let mut traces: Vec<Trace> = Vec::new();
+    let mut trails: Vec<Trail> = Vec::new();
     for vote in ballots.deeds.iter().rev().filter(|deed| is_shown(deed.ballot)) {
         let (Some(value), Some(proposer)) = (vote.vote(), vote.peer) else { continue };
-        let is_new = traces.iter().all(|trace| trace.from != proposer || trace.to != vote.node);
+        let is_new = trails.iter().all(|trail| trail.from != proposer || trail.to != vote.node);
         if is_new && proposer != vote.node {
-            traces.push(Trace::arrow(proposer, vote.node, Tint::Of(value)));
+            trails.push(Trail::arrow(proposer, vote.node, Tint::Of(value)));
         }
     }
-    traces
+    trails
 }

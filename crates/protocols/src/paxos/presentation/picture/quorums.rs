@@ -66,11 +66,11 @@ pub(super) fn picture(moment: &Moment<'_>, ballots: &Ballots) -> Illustration {
     let first_choice = ballots.choices.first().map(|choice| choice.time);
     let has_raced = ballots.starts().count() > 1
         && ballots.starts().all(|start| Some(start.time) < first_choice);
-    let mut traces = sources(ballots);
+    let mut trails = sources(ballots);
     if !(has_raced && are_majorities) {
-        traces.retain(|trace| ballots.choices.iter().all(|it| Tint::Of(it.value) != trace.tint));
+        trails.retain(|trail| ballots.choices.iter().all(|it| Tint::Of(it.value) != trail.tint));
     }
-    picture.traces = Some(traces);
+    picture.trails = Some(trails);
     for (card, member) in picture.cards.iter_mut().zip(moment.members) {
         card.rows.extend(binding_report(moment, ballots, member.id));
         card.rows.extend(news(ballots, member.id));

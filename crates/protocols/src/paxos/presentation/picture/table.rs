@@ -25,7 +25,7 @@ pub(super) fn picture(moment: &Moment<'_>, ballots: &Ballots) -> Illustration {
         card.is_filled = false;
     }
     if !config.roles.shared {
-        picture.traces = Some(sources(ballots));
+        picture.trails = Some(sources(ballots));
         let places = moment.members.iter().map(|member| place(moment, member));
         fix_places(&mut picture, places.collect());
     }

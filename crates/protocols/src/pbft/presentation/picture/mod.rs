@@ -12,7 +12,7 @@ use crate::pbft::{Config, Pbft};
 use crate::shared::kv::kv_picture;
 use crate::shared::kv::kv_store::Command;
 use alloc::vec::Vec;
-use faultline_kernel::illustration::{Illustrated, Illustration, Phrase, Structure, Tint, Trace};
+use faultline_kernel::illustration::{Illustrated, Illustration, Phrase, Structure, Tint, Trail};
 use faultline_kernel::{Choice, NodeId};
 
 type Moment<'a> = Illustrated<'a, Pbft>;
@@ -103,8 +103,8 @@ impl Numbered {
         kv_picture::command(self.command, false).tint
     }
 
-    fn arrow(self, id: &'static str, from: NodeId, to: NodeId) -> Trace {
-        Trace::arrow(from, to, self.tint()).saying(self.words(id))
+    fn arrow(self, id: &'static str, from: NodeId, to: NodeId) -> Trail {
+        Trail::arrow(from, to, self.tint()).saying(self.words(id))
     }
 }
 
@@ -121,7 +121,7 @@ fn story(config: &Config, replica: &Replica) -> Option<Numbered> {
 }
 
 /// What a primary that is a traitor has last told each correct replica.
-fn stories(moment: &Moment<'_>) -> Vec<Trace> {
+fn stories(moment: &Moment<'_>) -> Vec<Trail> {
     let arrow = |(me, replica): (NodeId, &Replica)| {
         Some(story(moment.config, replica)?.arrow("told", moment.config.primary(replica.view), me))
     };

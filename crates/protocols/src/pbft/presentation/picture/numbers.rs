@@ -12,7 +12,7 @@ use crate::shared::presentation::service_cards::millis;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
     Cell, Column, Content, Density, Figure, FigurePlace, Grid, Illustration, Phrase, Region, Row,
-    Tint, Trace,
+    Tint, Trail,
 };
 use faultline_kernel::{NodeId, Span};
 
@@ -56,10 +56,10 @@ pub(super) fn add(picture: &mut Illustration, moment: &Moment<'_>) {
         graph.key.clear();
     }
     picture.has_much_traffic = true;
-    let mut traces = [stories(moment), differences(moment), stalled].concat();
+    let mut trails = [stories(moment), differences(moment), stalled].concat();
     let change = last_change(moment);
-    traces.extend(change.iter().flat_map(|change| handover(moment, change)));
-    picture.traces = Some(traces);
+    trails.extend(change.iter().flat_map(|change| handover(moment, change)));
+    picture.trails = Some(trails);
     let change = change.filter(|change| !change.replica.changing);
     if let Some(Change { primary, heard, .. }) = &change {
         let name = Phrase::new("heard").with("node", *primary).with("count", heard.len() as u64);
@@ -72,14 +72,14 @@ pub(super) fn add(picture: &mut Illustration, moment: &Moment<'_>) {
 }
 
 /// An arrow to the primary from each client that has waited twice as long as the backups should.
-fn stalled(moment: &Moment<'_>) -> Vec<Trace> {
+fn stalled(moment: &Moment<'_>) -> Vec<Trail> {
     let view = correct(moment).map(|(_, replica)| replica.view).max().unwrap_or(0);
     let arrows = clients(moment).filter_map(|(me, client)| {
         let (_, command) = client.queue.front()?;
         let waited = waited(moment, me);
         let tint = kv_picture::command(*command, false).tint;
         let words = Phrase::new("unanswered").with("duration", waited);
-        let arrow = Trace::arrow(me, moment.config.primary(view), tint).saying(words);
+        let arrow = Trail::arrow(me, moment.config.primary(view), tint).saying(words);
         (waited.0 > 2 * moment.config.patience(0).0).then_some(arrow)
     });
     arrows.collect()
@@ -94,12 +94,12 @@ fn waited(moment: &Moment<'_>, client: NodeId) -> Span {
 
 /// A line between two backups next to each other, once one has heard that the other was told
 /// something else.
-fn differences(moment: &Moment<'_>) -> Vec<Trace> {
+fn differences(moment: &Moment<'_>) -> Vec<Trail> {
     let pairs = correct(moment).zip(correct(moment).skip(1));
     let lines = pairs.filter_map(|((one, first), (other, second))| {
         let told = story(moment.config, first)?;
         let has_heard = second.log.get(&told.number)?.prepares.get(&one) == Some(&told.command);
-        let mut line = Trace::line(one, other).saying(Phrase::new("stories-differ"));
+        let mut line = Trail::line(one, other).saying(Phrase::new("stories-differ"));
         line.tint = Tint::Warning;
         (has_heard && story(moment.config, second)? != told).then_some(line)
     });
@@ -120,7 +120,7 @@ fn last_change<'a>(moment: &Moment<'a>) -> Option<Change<'a>> {
 
 /// What each replica has last prepared, as it told the new primary. Once that one has executed a
 /// request: the first number of the new view, as each replica has heard it.
-fn handover(moment: &Moment<'_>, change: &Change<'_>) -> Vec<Trace> {
+fn handover(moment: &Moment<'_>, change: &Change<'_>) -> Vec<Trail> {
     let Change { primary, replica: own, heard } = change;
     if own.changes > 0 {
         let reports = heard.iter().filter(|vote| vote.from != *primary).filter_map(|vote| {

@@ -14,7 +14,7 @@ pub(super) fn add(picture: &mut Illustration, moment: &Moment<'_>) {
         None => [2, 1 + rank],
         Some(beyond) => [4 * (beyond % 2), 1 + beyond / 2],
     });
-    picture.traces = Some(stories(moment));
+    picture.trails = Some(stories(moment));
     picture.density = (config.f == 1).then_some(Density::Medium);
     let size = Phrase::new("quorum-size").with("count", config.quorum() as u64);
     picture.tally = Some((size.with("all", config.replicas()), Tint::Plain));

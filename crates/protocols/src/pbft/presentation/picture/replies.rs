@@ -10,7 +10,7 @@ use crate::shared::presentation::box_lines::set_box_lines;
 use crate::shared::presentation::lane_bars::latest;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Density, Illustration, PastRequest, Phrase, Region, Structure, Tint, Trace,
+    Density, Illustration, PastRequest, Phrase, Region, Structure, Tint, Trail,
 };
 use faultline_kernel::{NodeId, Time};
 
@@ -35,7 +35,7 @@ pub(super) fn add(picture: &mut Illustration, moment: &Moment<'_>) {
     replicas.iter().for_each(|me| picture.cards[me.index()].box_lines = Some(2));
     // The arrows to several clients would cross, so they lead to the subject or to the latest one.
     let latest = moment.past.requests().pop().map(|request| request.node);
-    picture.traces = Some(Vec::new());
+    picture.trails = Some(Vec::new());
     if let Some(me) = moment.subject.first_of(&all_clients).or(latest) {
         add_replies(moment, me, picture);
     }
@@ -47,9 +47,9 @@ fn add_replies(moment: &Moment<'_>, me: NodeId, picture: &mut Illustration) {
     let Some((_, client)) = clients(moment).find(|(id, _)| *id == me) else { return };
     let arrows = client.replies.iter().map(|(from, (result, _))| {
         let words = Phrase::new("result").with("result", show::result(*result));
-        Trace::arrow(*from, me, reply_tint(moment.config, *from, *result)).saying(words)
+        Trail::arrow(*from, me, reply_tint(moment.config, *from, *result)).saying(words)
     });
-    picture.traces = Some(arrows.collect());
+    picture.trails = Some(arrows.collect());
     let Some((_, believed)) = client.believed.filter(|_| client.queue.is_empty()) else { return };
     let equal = client.replies.iter().filter(|(_, (result, _))| *result == believed);
     let equal: Vec<NodeId> = equal.map(|(from, _)| *from).collect();

@@ -9,7 +9,7 @@ use crate::shared::replication::replica_group::View;
 use alloc::vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Card, Graph, Illustration, Participation, Phrase, Sign, Structure, Tint, Trace,
+    Card, Graph, Illustration, Participation, Phrase, Sign, Structure, Tint, Trail,
 };
 
 pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
@@ -25,11 +25,11 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
         let Some(primary) = server(moment, me).and_then(|it| it.primary.as_ref()) else { continue };
         let arrows = primary.confirmed.keys().map(|backup| {
             let tint = if is_replaced(me, view) { Tint::Warning } else { Tint::Plain };
-            let mut arrow = Trace::arrow(me, *backup, tint);
+            let mut arrow = Trail::arrow(me, *backup, tint);
             arrow.is_weak = is_ignored(moment, me, view);
             arrow
         });
-        picture.traces.get_or_insert_default().extend(arrows);
+        picture.trails.get_or_insert_default().extend(arrows);
     }
     picture
 }

@@ -17,7 +17,7 @@ use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Card, Content, Illustration, Phrase, Row, Sign, Structure, Tint, Trace,
+    Card, Content, Illustration, Phrase, Row, Sign, Structure, Tint, Trail,
 };
 
 const BROKER_DEEDS: &[(u8, &str, Tint)] = &[
@@ -33,18 +33,18 @@ const SUBSCRIBER_DEEDS: &[(u8, &str, Tint)] = &[
 
 pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
     let mut cards = vec![publisher_card(moment), broker_card(moment)];
-    let mut traces = vec![Trace::arrow(PUBLISHER, BROKER, Tint::Quiet)];
+    let mut trails = vec![Trail::arrow(PUBLISHER, BROKER, Tint::Quiet)];
     for (rank, node) in subscribers(moment).into_iter().enumerate() {
         cards.push(subscriber_card(moment, node, rank));
-        traces.push(match queue_for(moment, node).len() {
-            _ if session(moment, node).is_none() => Trace::line(BROKER, node).weak(),
-            0 => Trace::arrow(BROKER, node, Tint::Quiet),
-            count => Trace::arrow(BROKER, node, Tint::Plain).saying(counted("in-queue", count)),
+        trails.push(match queue_for(moment, node).len() {
+            _ if session(moment, node).is_none() => Trail::line(BROKER, node).weak(),
+            0 => Trail::arrow(BROKER, node, Tint::Quiet),
+            count => Trail::arrow(BROKER, node, Tint::Plain).saying(counted("in-queue", count)),
         });
     }
     let tiers = vec![vec![PUBLISHER], vec![BROKER], subscribers(moment)];
     let graph = needing_each(3, &tiers);
-    linked(cards, traces, Structure::Tiers(tiers), graph)
+    linked(cards, trails, Structure::Tiers(tiers), graph)
 }
 
 fn publisher_card(moment: &Moment<'_>) -> Card {

@@ -134,14 +134,14 @@ fn add_queues(picture: &mut Illustration, moment: &Moment<'_>) {
         let mut retained = Row::disk("retained", kept(&record(moment).retained));
         retained.is_detail = record(moment).retained.is_empty();
         set_rows(picture, BROKER, queues.chain([retained]).collect());
-        picture.traces.iter_mut().flatten().for_each(|link| link.words = None);
+        picture.trails.iter_mut().flatten().for_each(|link| link.words = None);
     }
 }
 
 /// The filter of each subscriber above the topic of its last event.
 fn add_topics(picture: &mut Illustration, moment: &Moment<'_>) {
     keep_rows_of(picture, &[PUBLISHER]);
-    picture.traces.iter_mut().flatten().for_each(|link| link.words = None);
+    picture.trails.iter_mut().flatten().for_each(|link| link.words = None);
     for node in subscribers(moment) {
         let (card, filter) = (&mut picture.cards[node.index()], moment.config.filter_of(node));
         if session(moment, node).is_some() {

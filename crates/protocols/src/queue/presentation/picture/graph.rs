@@ -15,7 +15,7 @@ use crate::shared::presentation::service_graph::{
 };
 use alloc::vec;
 use faultline_kernel::illustration::{
-    Card, Content, Illustration, Phrase, Row, Sign, Structure, Tint, Trace,
+    Card, Content, Illustration, Phrase, Row, Sign, Structure, Tint, Trail,
 };
 use faultline_kernel::{NodeId, NodeSpec};
 
@@ -35,7 +35,7 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
         node if node == ledger => ledger_card(moment),
         _ => consumer_card(moment, member),
     };
-    let quiet = |from, to| Trace::arrow(from, to, Tint::Quiet);
+    let quiet = |from, to| Trail::arrow(from, to, Tint::Quiet);
     let mut links = vec![quiet(PRODUCER, BROKER)];
     for &consumer in &consumers {
         links.push(open_delivery(moment, consumer).unwrap_or(quiet(BROKER, consumer)));
@@ -113,13 +113,13 @@ fn timeout(moment: &Moment<'_>) -> Option<Row> {
 }
 
 /// The latest delivery that a consumer has not acknowledged.
-fn open_delivery(moment: &Moment<'_>, consumer: NodeId) -> Option<Trace> {
+fn open_delivery(moment: &Moment<'_>, consumer: NodeId) -> Option<Trail> {
     let own = broker(moment)?.delivered.iter().filter(|(_, sent)| sent.to == consumer);
     let (offset, sent) = own.max_by_key(|(_, sent)| sent.at)?;
     let queued = record(moment).queue.iter().find(|queued| queued.offset == offset)?;
     let label = about("delivery", queued.payment.label()).with("count", sent.attempts);
     let tint = if sent.attempts > 1 { Tint::Warning } else { Tint::Plain };
-    Some(Trace::arrow(BROKER, consumer, tint).saying(label))
+    Some(Trail::arrow(BROKER, consumer, tint).saying(label))
 }
 
 fn consumer_card(moment: &Moment<'_>, member: &NodeSpec) -> Card {

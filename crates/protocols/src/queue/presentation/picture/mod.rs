@@ -83,7 +83,7 @@ fn add_totals(picture: &mut Illustration, moment: &Moment<'_>, chart: Figure) {
     if !is_full(moment) {
         set_status(&mut picture.cards[BROKER.index()], counted("queued", len), WAITING);
     }
-    picture.traces.iter_mut().flatten().for_each(|link| link.words = None);
+    picture.trails.iter_mut().flatten().for_each(|link| link.words = None);
     picture.structure = Structure::Groups;
     picture.has_much_traffic = true;
     show(picture, chart, FigurePlace::Below(54));

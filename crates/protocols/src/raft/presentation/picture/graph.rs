@@ -9,7 +9,7 @@ use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Card, Content, Graph, Illustration, Participation, Phrase, Row, SideCount, Sign, Tint, Trace,
+    Card, Content, Graph, Illustration, Participation, Phrase, Row, SideCount, Sign, Tint, Trail,
 };
 
 /// The servers with their logs.
@@ -35,8 +35,8 @@ pub(super) fn of_servers(moment: &Moment<'_>, rows: u8) -> Illustration {
         cards: moment.members.iter().map(|member| card(moment, member.id)).collect(),
         ..Illustration::default()
     };
-    let to_leader = running(moment).filter_map(|it| Some(Trace::line(it.node.leader?, it.id)));
-    picture.traces = Some(to_leader.collect());
+    let to_leader = running(moment).filter_map(|it| Some(Trail::line(it.node.leader?, it.id)));
+    picture.trails = Some(to_leader.collect());
     picture.hue_field = Some("term");
     picture.graph = Some(graph);
     traffic::add(moment, &mut picture);

@@ -13,7 +13,7 @@ use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Card, Cell, Content, Illustration, Phrase, Row, Sign, Structure, Tint, Trace,
+    Card, Cell, Content, Illustration, Phrase, Row, Sign, Structure, Tint, Trail,
 };
 
 /// Among how many of the last payments a waiting call is recognised as a repeat.
@@ -33,7 +33,7 @@ pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
     let (callers, server) = (callers(moment), moment.config.server());
     let cards = callers.iter().map(|node| caller_card(moment, *node));
     let cards = cards.chain([server_card(moment)]).collect();
-    let links = callers.iter().map(|node| Trace::line(*node, server)).collect();
+    let links = callers.iter().map(|node| Trail::line(*node, server)).collect();
     let tiers = vec![callers, vec![server]];
     // That a crashed server answers no call needs no heading. Its space stays, so no node moves.
     let graph = needing_each(3, if moment.memory(server).is_some() { &tiers } else { &[] });

@@ -6,12 +6,12 @@ use super::{Moment, TRACED_MAX, spread, with_figure};
 use crate::rumour::protocol_info::note;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Bars, Chart, Figure, FigurePlace, Illustration, Noted, Phrase, Series, Tint, Trace,
+    Bars, Chart, Figure, FigurePlace, Illustration, Noted, Phrase, Series, Tint, Trail,
 };
 
 pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let received = past::received(moment);
-    let mut arrows: Vec<Trace> = Vec::new();
+    let mut arrows: Vec<Trail> = Vec::new();
     let mut sent = alloc::vec![0; moment.members.len()];
     let latest = received.iter().rev();
     let since = last_round_start(moment);
@@ -20,8 +20,8 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         sent[from.index()] += 1;
         if sent[from.index()] <= moment.config.fanout {
             arrows.push(match told.kind {
-                note::LEARNS => Trace::arrow(from, told.node, Tint::Good),
-                _ => Trace::arrow(from, told.node, Tint::Warning).weak(),
+                note::LEARNS => Trail::arrow(from, told.node, Tint::Good),
+                _ => Trail::arrow(from, told.node, Tint::Warning).weak(),
             });
         }
     }
@@ -34,7 +34,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     };
     let mut picture = with_figure(moment, figure, FigurePlace::Right(42));
     arrows.truncate(2 * TRACED_MAX);
-    picture.traces = Some(arrows);
+    picture.trails = Some(arrows);
     let words = Phrase::new("round-in-vain").with("vain", vain).with("all", all);
     picture.tally = Some((words, if 2 * vain > all { Tint::Warning } else { Tint::Plain }));
     picture

@@ -11,7 +11,7 @@ use alloc::vec::Vec;
 use faultline_kernel::MessageView;
 use faultline_kernel::illustration::{
     Bars, Card, Cell, Content, Graph, Illustration, Noted, Phrase, Row, SideCount, Tint, Token,
-    TokenReader, Trace,
+    TokenReader, Trail,
 };
 
 /// With more rounds than these, a column stands for several.
@@ -46,8 +46,8 @@ pub(super) fn nodes(moment: &Moment<'_>) -> Illustration {
     for site in absent_nodes(moment) {
         picture.cards[site.index()].is_absent = true;
     }
-    let told = |noted: &Noted| Some(Trace::arrow(noted.node_id("from")?, noted.node, Tint::Quiet));
-    picture.traces = Some(hearings(moment).iter().filter_map(told).collect());
+    let told = |noted: &Noted| Some(Trail::arrow(noted.node_id("from")?, noted.node, Tint::Quiet));
+    picture.trails = Some(hearings(moment).iter().filter_map(told).collect());
     picture.tokens = Some(TokenReader(token));
     picture.has_quiet_clients = true;
     picture.graph = Some(graph);

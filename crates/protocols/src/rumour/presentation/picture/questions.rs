@@ -8,7 +8,7 @@ use crate::rumour::{Message, State};
 use crate::shared::presentation::service_cards::counted;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Bars, Figure, FigurePlace, Illustration, Phrase, Tint, Trace,
+    Bars, Figure, FigurePlace, Illustration, Phrase, Tint, Trail,
 };
 use faultline_kernel::{NodeId, Time};
 
@@ -50,13 +50,13 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
             arrows.extend(tries(&own, if unaware.len() == 1 { TRIES_MAX } else { 1 }, &changes));
         } else if let Some(last) = own.last().filter(|it| it.time >= since) {
             // A partner that has heard the rumour since would seem to have kept it back.
-            let arrow = Trace::arrow(site, last.partner, PULLED).weak();
+            let arrow = Trail::arrow(site, last.partner, PULLED).weak();
             arrows.extend((!was_early(last, &changes)).then_some(arrow));
         }
     }
     let figure = Figure::Bars(left_by_round(moment, &heard));
     let mut picture = with_figure(moment, figure, FigurePlace::Right(42));
-    picture.traces = Some(arrows);
+    picture.trails = Some(arrows);
     picture.tally = has_all.then(|| (counted("questions-so-far", questions.len()), Tint::Plain));
     picture
 }
@@ -67,9 +67,9 @@ fn was_early(question: &Question, changes: &[Change]) -> bool {
 }
 
 /// An arrow to each partner of the latest questions of a site, with why it did not answer.
-fn tries(own: &[&Question], count: usize, changes: &[Change]) -> Vec<Trace> {
+fn tries(own: &[&Question], count: usize, changes: &[Change]) -> Vec<Trail> {
     let latest: Vec<_> = (1_u64..).zip(own).skip(own.len().saturating_sub(count)).collect();
-    let mut arrows: Vec<Trace> = Vec::new();
+    let mut arrows: Vec<Trail> = Vec::new();
     for (_, question) in latest.iter().rev() {
         if arrows.iter().any(|arrow| arrow.to == question.partner) {
             continue;
@@ -83,7 +83,7 @@ fn tries(own: &[&Question], count: usize, changes: &[Change]) -> Vec<Trace> {
         };
         let alike = latest.iter().filter(|(_, other)| other.partner == question.partner);
         let numbers = Phrase::list(alike.map(|(number, _)| Phrase::of(*number)));
-        let arrow = Trace::arrow(question.asker, question.partner, PULLED).weak();
+        let arrow = Trail::arrow(question.asker, question.partner, PULLED).weak();
         arrows.insert(0, arrow.saying(Phrase::new(id).with_phrase("numbers", numbers)));
     }
     arrows

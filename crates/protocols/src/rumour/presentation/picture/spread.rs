@@ -9,7 +9,7 @@ use crate::shared::presentation::service_cards::counted;
 use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Chart, Figure, FigurePlace, Illustration, Phrase, Region, Series, SideCount, Tint, Trace,
+    Chart, Figure, FigurePlace, Illustration, Phrase, Region, Series, SideCount, Tint, Trail,
 };
 use faultline_kernel::{NodeId, Span};
 
@@ -69,9 +69,9 @@ fn way(moment: &Moment<'_>, heard: &Heard) -> Tint {
 
 /// Among few sites, the arrows that say who told whom have the colours of their ways.
 pub(super) fn colour_arrows(picture: &mut Illustration, moment: &Moment<'_>, heard: &[Heard]) {
-    let arrow = |heard: &Heard| Some(Trace::arrow(heard.teller?, heard.site, way(moment, heard)));
+    let arrow = |heard: &Heard| Some(Trail::arrow(heard.teller?, heard.site, way(moment, heard)));
     if past::sites(moment).len() <= TRACED_MAX {
-        picture.traces = Some(heard.iter().filter_map(arrow).collect());
+        picture.trails = Some(heard.iter().filter_map(arrow).collect());
         if moment.config.push && moment.config.pull {
             tell_ways_apart(picture, moment, heard);
         }

@@ -15,7 +15,7 @@ use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Card, Content, Graph, Illustration, Phrase, Row, Sign, Structure, Tint, Trace,
+    Card, Content, Graph, Illustration, Phrase, Row, Sign, Structure, Tint, Trail,
 };
 
 /// Which service calls which.
@@ -116,13 +116,13 @@ fn call(step: Step) -> (NodeId, NodeId, &'static str) {
     }
 }
 
-fn link(moment: &Moment<'_>, from: NodeId, to: NodeId) -> Trace {
+fn link(moment: &Moment<'_>, from: NodeId, to: NodeId) -> Trail {
     let visits = gateway(moment).into_iter().flat_map(|gateway| gateway.visits.values());
     let open = orders(moment).into_iter().flat_map(|orders| orders.open.values());
     let calls = visits.map(|visit| visit.step).chain(open.map(|order| order.step)).map(call);
     match calls.filter(|&(caller, service, _)| (caller, service) == (from, to)).count() {
-        0 => Trace::arrow(from, to, Tint::Quiet),
-        count => Trace::arrow(from, to, Tint::Plain).saying(counted("open-calls", count)),
+        0 => Trail::arrow(from, to, Tint::Quiet),
+        count => Trail::arrow(from, to, Tint::Plain).saying(counted("open-calls", count)),
     }
 }
 

@@ -13,7 +13,7 @@ use alloc::collections::BTreeMap;
 use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Cell, Column, Figure, FigurePlace, Grid, Illustration, Phrase, Structure, Tint, Trace,
+    Cell, Column, Figure, FigurePlace, Grid, Illustration, Phrase, Structure, Tint, Trail,
 };
 use faultline_kernel::{Span, Time};
 
@@ -30,7 +30,7 @@ const BUYS: Tint = Tint::Hue(2);
 /// the lower row, because they also hold the gateway's workers.
 pub(super) fn add(picture: &mut Illustration, moment: &Moment<'_>) {
     keep_rows_of(picture, &[]);
-    picture.traces.iter_mut().flatten().for_each(|link| link.words = None);
+    picture.trails.iter_mut().flatten().for_each(|link| link.words = None);
     show(picture, Figure::Grid(grid(moment)), FigurePlace::Below(40));
     picture.structure = Structure::Places(vec![[0, 1], [0, 0], [1, 0], [1, 1], [2, 1], [2, 0]]);
     picture.graph.iter_mut().for_each(|graph| graph.keeps_places = true);
@@ -49,10 +49,10 @@ pub(super) fn add(picture: &mut Illustration, moment: &Moment<'_>) {
     if is_slow && served(moment).all(|request| request != Request::Look) {
         picture.cards[CATALOGUE.index()].status = Some(Phrase::new("has-no-work"));
     }
-    for link in picture.traces.iter_mut().flatten() {
+    for link in picture.trails.iter_mut().flatten() {
         if [ORDERS, PAYMENT].contains(&link.to) {
             let words = counted("calls-wait", charging.len());
-            *link = Trace::arrow(link.from, link.to, BUYS).saying(words);
+            *link = Trail::arrow(link.from, link.to, BUYS).saying(words);
         }
     }
 }

@@ -12,7 +12,7 @@ use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Card, Content, Graph, Illustration, Phrase, Row, Sign, Tint, Trace,
+    Card, Content, Graph, Illustration, Phrase, Row, Sign, Tint, Trail,
 };
 
 const DEEDS: &[(u8, &str, Tint)] = &[
@@ -27,18 +27,18 @@ const DEEDS: &[(u8, &str, Tint)] = &[
 pub(super) fn picture(moment: &Moment<'_>) -> Illustration {
     let actors = moment.node_ids();
     let cards = actors.iter().map(|actor| card(moment, *actor)).collect();
-    let mut traces: Vec<Trace> = actors[1..].iter().map(|actor| edge(moment, *actor)).collect();
+    let mut trails: Vec<Trail> = actors[1..].iter().map(|actor| edge(moment, *actor)).collect();
     for pair in workers(moment).windows(2) {
-        let broken = Trace::line(pair[1], pair[0]).weak();
+        let broken = Trail::line(pair[1], pair[0]).weak();
         let mut link = tree::order_link(moment, pair[1]).unwrap_or(broken);
         if link.is_arrow {
             link.words.get_or_insert(Phrase::new("orders"));
         }
-        traces.push(link);
+        trails.push(link);
     }
     let mut graph = Graph::of_boxes(2).needing(1, vec![SUPERVISOR]);
     graph.keeps_places = true;
-    linked(cards, traces, tree::places(moment, false), graph)
+    linked(cards, trails, tree::places(moment, false), graph)
 }
 
 /// A box is filled if its actor has failed or was restarted.
@@ -106,15 +106,15 @@ fn orders_row(moment: &Moment<'_>, actor: NodeId) -> Option<Row> {
 }
 
 /// The edge above an actor, with what its supervisor is waiting for.
-fn edge(moment: &Moment<'_>, actor: NodeId) -> Trace {
+fn edge(moment: &Moment<'_>, actor: NodeId) -> Trail {
     let above = supervisor_of(actor);
     let parent = supervisor(moment, above).filter(|parent| parent.life.is_running());
     let child = parent.and_then(|parent| parent.children.iter().find(|child| child.node == actor));
-    let command = |id| Trace::arrow(above, actor, Tint::Plain).saying(Phrase::new(id));
+    let command = |id| Trail::arrow(above, actor, Tint::Plain).saying(Phrase::new(id));
     match child.map(|child| child.state) {
         Some(ChildState::Starting) => command("is-starting"),
         Some(ChildState::Stopping) => command("is-stopping"),
-        _ if has_failed(moment, actor) => Trace::arrow(actor, above, Tint::Warning),
-        Some(ChildState::Down | ChildState::Running) | None => Trace::line(above, actor),
+        _ if has_failed(moment, actor) => Trail::arrow(actor, above, Tint::Warning),
+        Some(ChildState::Down | ChildState::Running) | None => Trail::line(above, actor),
     }
 }

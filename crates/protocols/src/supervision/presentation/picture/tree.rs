@@ -15,7 +15,7 @@ use alloc::vec;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Cell, Content, Density, Illustration, Phrase, Region, Row, Structure, Tint, Trace,
+    Cell, Content, Density, Illustration, Phrase, Region, Row, Structure, Tint, Trail,
 };
 
 pub(super) fn add_with_mailboxes(picture: &mut Illustration, moment: &Moment<'_>) {
@@ -36,15 +36,15 @@ pub(super) fn add_with_failures(picture: &mut Illustration, moment: &Moment<'_>)
     keep_rows_of(picture, &[TOP, SUPERVISOR]);
     add_tree(picture, moment, false);
     let chain = workers(moment).into_iter().filter_map(|worker| order_link(moment, worker));
-    picture.traces.get_or_insert_default().extend(chain);
+    picture.trails.get_or_insert_default().extend(chain);
 }
 
 /// The link along which a running worker passes its orders on.
-pub(super) fn order_link(moment: &Moment<'_>, worker: NodeId) -> Option<Trace> {
+pub(super) fn order_link(moment: &Moment<'_>, worker: NodeId) -> Option<Trail> {
     running_worker(moment, worker)?.uses?;
     Some(match misaddressed(moment, worker) {
-        Some(next) => Trace::arrow(worker, next, Tint::Warning).saying(Phrase::new("stale-link")),
-        None => Trace::arrow(worker, NodeId(worker.0 - 1), Tint::Quiet),
+        Some(next) => Trail::arrow(worker, next, Tint::Warning).saying(Phrase::new("stale-link")),
+        None => Trail::arrow(worker, NodeId(worker.0 - 1), Tint::Quiet),
     })
 }
 
@@ -58,7 +58,7 @@ pub(super) fn places(moment: &Moment<'_>, is_root_aside: bool) -> Structure {
 
 fn add_tree(picture: &mut Illustration, moment: &Moment<'_>, is_root_aside: bool) {
     picture.structure = places(moment, is_root_aside);
-    picture.traces = Some(edges(moment));
+    picture.trails = Some(edges(moment));
     picture.regions.extend(restarted(moment));
     picture.has_much_traffic = true;
 }
@@ -80,7 +80,7 @@ pub(super) fn mailbox(moment: &Moment<'_>, actor: NodeId) -> Content {
 }
 
 /// Once an order has been passed on again, the failure is no news any more.
-fn edges(moment: &Moment<'_>) -> Vec<Trace> {
+fn edges(moment: &Moment<'_>) -> Vec<Trail> {
     let last = moment.notes(&[&DECISIONS[..], &[note::PASSES_ON, note::COMPLETES]].concat()).pop();
     let decision = last.filter(|note| DECISIONS.contains(&note.kind) && !has_failed(moment, TOP));
     let commands = decision.map(|decision| commands(moment, decision.time)).unwrap_or_default();
@@ -88,12 +88,12 @@ fn edges(moment: &Moment<'_>) -> Vec<Trace> {
         let above = supervisor_of(actor);
         if has_failed(moment, actor) {
             let words = Phrase::new(if above == TOP { "gives-up" } else { "fails" });
-            return Trace::arrow(actor, above, Tint::Warning).saying(words);
+            return Trail::arrow(actor, above, Tint::Warning).saying(words);
         }
         let own = || commands.iter().filter(|command| command.actor == actor);
-        let Some(last) = own().next_back() else { return Trace::line(above, actor) };
+        let Some(last) = own().next_back() else { return Trail::line(above, actor) };
         let words = Phrase::list(own().map(|command| command.words.clone()));
-        Trace::arrow(above, actor, last.tint).saying(words)
+        Trail::arrow(above, actor, last.tint).saying(words)
     };
     moment.node_ids().into_iter().filter(|actor| *actor != TOP).map(edge).collect()
 }

@@ -10,7 +10,7 @@ use crate::swim::protocol_info::note;
 use crate::swim::{Node, State, group_size_scaling};
 use alloc::vec::Vec;
 use faultline_kernel::illustration::{
-    Bars, Density, Figure, FigurePlace, Illustration, Noted, Phrase, Tint, Trace,
+    Bars, Density, Figure, FigurePlace, Illustration, Noted, Phrase, Tint, Trail,
 };
 use faultline_kernel::{NodeId, Span};
 
@@ -27,19 +27,19 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
     let notes = &notes[begin.unwrap_or(notes.len())..];
     let has_refuted = notes.iter().any(|note| note.kind == note::REFUTES);
 
-    let mut traces = who_told_whom(moment, notes);
+    let mut trails = who_told_whom(moment, notes);
     // With Lifeguard, the accusers that the first one knows of shorten its wait.
     let counts_accusers = moment.config.lifeguard && !has_refuted;
     if counts_accusers && let Some((_, suspicion)) = open_suspicion(moment, accuser, suspect) {
-        let arrow = |from: &NodeId| Trace::arrow(*from, suspect, Tint::Warning).weak();
-        traces.extend(suspicion.accusers.iter().map(|it| arrow(it).saying(Phrase::new("no-ack"))));
+        let arrow = |from: &NodeId| Trail::arrow(*from, suspect, Tint::Warning).weak();
+        trails.extend(suspicion.accusers.iter().map(|it| arrow(it).saying(Phrase::new("no-ack"))));
     }
     let mut picture =
         graph::nodes_saying(moment, |id, node| belief(id, node, suspect, has_refuted));
     let place = FigurePlace::Below(if moment.config.lifeguard { 34 } else { 22 });
     let bars = wait(moment, notes, accuser, suspect);
     show(&mut picture, Figure::Bars(bars), place);
-    picture.traces = Some(traces);
+    picture.trails = Some(trails);
     picture.density = Some(Density::Dense);
     picture
 }
@@ -69,32 +69,32 @@ fn belief(member: NodeId, node: &Node, suspect: NodeId, has_refuted: bool) -> (P
 }
 
 /// An arrow for the latest news of each member. Of two between the same members, the later stays.
-fn who_told_whom(moment: &Moment<'_>, notes: &[Noted]) -> Vec<Trace> {
-    let mut traces: Vec<Trace> = Vec::new();
+fn who_told_whom(moment: &Moment<'_>, notes: &[Noted]) -> Vec<Trail> {
+    let mut trails: Vec<Trail> = Vec::new();
     let mut told = Vec::new();
     for note in notes.iter().rev() {
         if !told.contains(&note.node)
-            && let Some(trace) = arrow(moment, note).filter(|trace| trace.from != trace.to)
-            && !traces.iter().any(|later| later.from == trace.to && later.to == trace.from)
+            && let Some(trail) = arrow(moment, note).filter(|trail| trail.from != trail.to)
+            && !trails.iter().any(|later| later.from == trail.to && later.to == trail.from)
         {
-            traces.push(trace);
+            trails.push(trail);
         }
         told.push(note.node);
     }
-    traces.sort_by_key(|trace| trace.to);
-    traces
+    trails.sort_by_key(|trail| trail.to);
+    trails
 }
 
 /// The way by which the news of a note has come.
-fn arrow(moment: &Moment<'_>, note: &Noted) -> Option<Trace> {
+fn arrow(moment: &Moment<'_>, note: &Noted) -> Option<Trail> {
     if note.kind == note::COUNTS_ACCUSER {
         let accuser = note.node_id("by").filter(|accuser| *accuser != note.node)?;
         let teller = moment.past.arrivals(note.node).iter().rfind(|it| it.time == note.time)?.from;
         let words = Phrase::new("agrees").with("member", accuser);
-        return Some(Trace::arrow(teller, note.node, Tint::Warning).saying(words));
+        return Some(Trail::arrow(teller, note.node, Tint::Warning).saying(words));
     }
     let news = doubts::news(note)?;
-    Some(Trace::arrow(note.node_id("from")?, note.node, news.tint).saying(label(news.alone, note)))
+    Some(Trail::arrow(note.node_id("from")?, note.node, news.tint).saying(label(news.alone, note)))
 }
 
 /// How long the accuser has waited for a refutation, by the notes since its suspicion began, and

@@ -28,7 +28,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         picture.regions = groups(moment);
     }
     picture.density = (moment.members.len() <= CARDS_MAX).then_some(Density::Medium);
-    picture.traces = Some(Vec::new());
+    picture.trails = Some(Vec::new());
     picture
 }
 

@@ -20,7 +20,7 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
         };
         (Phrase::new(status), tint, tint != Tint::Plain)
     });
-    picture.traces = Some(Vec::new());
+    picture.trails = Some(Vec::new());
     picture.density = (moment.members.len() <= CARDS_MAX).then_some(Density::Sparse);
     picture
 }

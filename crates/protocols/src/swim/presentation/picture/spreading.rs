@@ -7,7 +7,7 @@ use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 use faultline_kernel::NodeId;
 use faultline_kernel::illustration::{
-    Chart, Figure, FigurePlace, Illustration, Noted, Phrase, Series, Tint, Trace,
+    Chart, Figure, FigurePlace, Illustration, Noted, Phrase, Series, Tint, Trail,
 };
 
 /// In a larger group the arrows have no colour, or they would hide the discs.
@@ -44,12 +44,12 @@ pub(super) fn illustrate(moment: &Moment<'_>) -> Illustration {
 
     let tint = if moment.members.len() <= TRACED_MAX { SUSPECTING } else { Tint::Quiet };
     let arrow = |note: &Noted| match note.node_id("from") {
-        Some(teller) => Trace::arrow(teller, note.node, tint),
-        None => Trace::arrow(note.node, suspect, Tint::Quiet).weak(),
+        Some(teller) => Trail::arrow(teller, note.node, tint),
+        None => Trail::arrow(note.node, suspect, Tint::Quiet).weak(),
     };
     let mut picture = graph::nodes(moment, suspect);
     show(&mut picture, Figure::Chart(chart), FigurePlace::Below(36));
-    picture.traces = Some(heard.iter().map(arrow).collect());
+    picture.trails = Some(heard.iter().map(arrow).collect());
     picture.has_much_traffic = true;
     picture
 }

@@ -59,7 +59,7 @@ pub(super) fn add_areas(moment: &Moment<'_>, picture: &mut Illustration) {
         }
     }
     picture.regions.extend(miscounted(moment));
-    picture.traces = Some(Vec::new());
+    picture.trails = Some(Vec::new());
     // Boxes leave more space, where the other servers are sure to stand outside them.
     let are_boxes = moment.members.len() <= 3 || super::joins_slowly(moment.config);
     picture.regions.iter_mut().for_each(|region| region.is_tight = !are_boxes);
