@@ -67,7 +67,7 @@ fn main() {
         messages.extend(words::read(&later.map(|file| protocols.join(id).join(file)), |_| true));
         write(&format!("{id}.txt"), words::write(&messages));
     }
-    let former = words::read(&[here.join("src/picture/former_wordings.ftl")], |_| true);
+    let former = words::read(&[here.join("src/scenario/migrations/former_wordings.ftl")], |_| true);
     for id in ids.iter().map(String::as_str).chain(GUESTS.map(|(id, _)| id)) {
         let mut own = former.clone();
         own.retain(|key, _| key.starts_with(&format!("{id}-")) || key.starts_with("picture-"));

@@ -2,6 +2,7 @@
 //! It never knows a protocol, a scenario or a run.
 
 pub(crate) mod diagram_text;
+pub(crate) mod draft_storage;
 pub(crate) mod error;
 pub mod export_text;
 pub(crate) mod json_values;

@@ -36,7 +36,7 @@ pub fn start_scene(protocol: &str) -> &'static str {
 pub(crate) struct ProtocolBundle {
     protocol: &'static ProtocolEntry,
     pub(crate) words: &'static LazyLock<MessageTable>,
-    /// The messages of `picture/former_wordings.ftl` that its pictures can have.
+    /// The messages of `scenario/migrations/former_wordings.ftl` that its pictures can have.
     pub(crate) former_words: &'static LazyLock<MessageTable>,
     /// Its scenarios, in the order of the library.
     pub(crate) scenarios: &'static [BundledScenario],

@@ -5,7 +5,7 @@
 
 mod direction;
 mod figures;
-mod former_wordings;
+mod quoted_labels;
 mod hiding;
 mod history;
 mod message_words;

@@ -213,7 +213,7 @@ impl Source for RunReader<'_> {
     }
 
     fn say_as_released(&self, id: &str, arguments: &[(&'static str, Argument)]) -> Option<String> {
-        super::former_wordings::say(self.play, id, arguments)
+        super::quoted_labels::say(self.play, id, arguments)
     }
 
     fn phrase(&self, phrase: &Phrase) -> String {

@@ -6,7 +6,7 @@ use crate::run::expectation_check;
 use crate::run::input_sentences::input_text;
 use crate::run::past_of_run::PastOfRun;
 use crate::run::scenario_run::ScenarioRun;
-use crate::scenario::former_focuses;
+use crate::scenario::migrations::former_focuses;
 use crate::{Error, Input, Question, Scenario};
 use faultline_kernel::illustration::{Figure, ViewSubject};
 use faultline_kernel::{NodeId, NodeSpec, NodeView, ProtocolInfo, Time};

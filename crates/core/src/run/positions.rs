@@ -3,7 +3,7 @@
 use super::headless_run::HeadlessRun;
 use super::scenario_run::ScenarioRun;
 use crate::base::scene::Moment;
-use crate::scenario::stored_positions::check_text;
+use crate::scenario::saved_run::check_text;
 use crate::{Error, Scenario};
 use faultline_sim::{Counting, Progress, ScheduledInput};
 use serde_json::Value;

@@ -1,37 +1,15 @@
 //! The values of fields as expectations and questions store them.
 //!
-//! A new one stores the value itself: a number, a node, microseconds, the id of a word. Older ones
-//! store what the inspector showed, and those spellings hold for good, whatever it shows today.
+//! A new one stores the value itself: a number, a node, microseconds, the id of a word. The
+//! spellings in [`former_values`](crate::scenario::migrations::former_values) hold as well.
 
-use crate::catalogue::words::{self, decimal};
+use crate::catalogue::words;
 use crate::run::event_text;
-use faultline_kernel::{ProtocolInfo, Span, Value};
+use crate::scenario::migrations::former_values::{is_former_spelling, released_word};
+use faultline_kernel::{ProtocolInfo, Value};
 
 /// How [`Value::Nothing`] is stored. A word with this id is stored by its spelling.
 const NOTHING: &str = "none";
-
-/// Words that release 0.1 did not spell like their ids: protocol, id, spelling.
-const RELEASED_WORDS: [[&str; 3]; 15] = [
-    ["blockchain", "shop", "the shop"],
-    ["blockchain", "owner", "its owner"],
-    ["commit", "working", "not voted"],
-    ["detector", "suspect", "suspected"],
-    ["dns", "root", "the root"],
-    ["dns", "org", "“org”"],
-    ["dns", "example", "“example.org”"],
-    ["dns", "none", "does not exist"],
-    ["multipaxos", "no-op", "a no-op"],
-    ["pbft", "never-set", "never set"],
-    ["pbft", "differs", "not the expected value"],
-    ["pbft", "no-op", "a request that does nothing"],
-    ["swim", "suspect", "suspected"],
-    ["swim", "dead", "faulty"],
-    ["swim", "left", "has left"],
-];
-
-/// Fields whose sets of nodes were first written without commas and ranges, `145` for `1,4,5`:
-/// protocol and field.
-const NODE_SETS: [[&str; 2]; 1] = [["raft", "group"]];
 
 /// How a new expectation stores a value.
 pub fn store(about: &ProtocolInfo, value: Value) -> String {
@@ -53,57 +31,15 @@ pub(crate) fn show(about: &ProtocolInfo, stored: &str) -> String {
 
 /// Whether a stored text means this value of a field.
 pub(crate) fn means(about: &ProtocolInfo, field: &str, stored: &str, value: Value) -> bool {
-    let is_released_spelling = match value {
-        Value::Word(id) => released_word(about, id) == Some(stored),
-        Value::Span(span) => released_span(span) == stored,
-        Value::Label(label) if NODE_SETS.contains(&[about.id, field]) => {
-            node_sets_as_digits(label.as_str()) == stored
-        }
-        _ => false,
-    };
-    is_released_spelling
+    is_former_spelling(about, field, stored, value)
         || store(about, value) == stored
         || crate::words::in_english(|| event_text::value(about, value)) == stored
-}
-
-fn released_word(about: &ProtocolInfo, id: &str) -> Option<&'static str> {
-    let row = RELEASED_WORDS.iter().find(|row| row[..2] == [about.id, id]);
-    row.map(|[.., spelling]| *spelling)
-}
-
-fn released_span(Span(us): Span) -> String {
-    match us {
-        0..1_000 => format!("{us} µs"),
-        1_000..10_000 => format!("{} ms", decimal(us, 1_000)),
-        10_000..1_000_000 => format!("{} ms", (us + 500) / 1_000),
-        _ => format!("{} s", decimal(us, 1_000_000)),
-    }
-}
-
-/// `123→145` for `1–3→1,4,5`. A set with a number above 9 stays as it is.
-fn node_sets_as_digits(label: &str) -> String {
-    let mut text = String::new();
-    for part in label.split_inclusive(['→', '+']) {
-        let set = part.trim_end_matches(['→', '+']);
-        let mut numbers = Vec::new();
-        for range in set.split(',') {
-            let (first, last) = range.split_once('–').unwrap_or((range, range));
-            if let (Ok(first), Ok(last)) = (first.parse::<u8>(), last.parse()) {
-                numbers.extend((first..=last).map(|number| number.to_string()));
-            }
-        }
-        match numbers.iter().all(|number| number.len() == 1) {
-            true => text += &(numbers.concat() + &part[set.len()..]),
-            false => text += part,
-        }
-    }
-    text
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use faultline_kernel::ShortText;
+    use faultline_kernel::{ShortText, Span};
 
     fn about(protocol: &str) -> &'static ProtocolInfo {
         crate::catalogue::protocol_catalogue::protocol(protocol).expect("it is there").about
@@ -133,9 +69,6 @@ mod tests {
         assert!(
             !means(dns, "entry", "none", missing) && means(dns, "entry", "none", Value::Nothing)
         );
-        for [protocol, id, _] in RELEASED_WORDS {
-            assert!(words::id(&[protocol, "word", id]).is_some(), "{protocol} has no word {id}");
-        }
     }
 
     #[test]

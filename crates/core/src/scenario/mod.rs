@@ -10,22 +10,22 @@
 //! workload, no positions after an event, and no inputs that act on one message.
 
 pub(crate) mod expectation;
-pub(crate) mod former_focuses;
 pub(crate) mod guest;
 mod ids_in_texts;
 pub(crate) mod input_validation;
+pub(crate) mod migrations;
 pub(crate) mod node_names;
 pub(crate) mod node_ranges;
 pub(crate) mod partitions;
 pub(crate) mod planning;
 pub(crate) mod protocol_parts;
 mod reading;
+pub(crate) mod saved_run;
 mod scenario_validation;
 pub(crate) mod scoped_network;
 pub(crate) mod sites;
 pub(crate) mod staging;
 pub(crate) mod start;
-pub(crate) mod stored_positions;
 pub(crate) mod story;
 pub(crate) mod swarm_validation;
 pub(crate) mod written;
@@ -36,9 +36,9 @@ use crate::catalogue::protocol_catalogue;
 pub use crate::scenario::expectation::Expectation;
 pub use crate::scenario::guest::Attachment;
 use crate::scenario::guest::{Spelling, hooks_of};
+use crate::scenario::migrations::stored_positions::write_step_keys;
 use crate::scenario::scoped_network::ScopedNetwork;
 use crate::scenario::staging::Staging;
-use crate::scenario::stored_positions::write_step_keys;
 use crate::scenario::story::Step;
 use crate::scenario::written::WrittenScenario;
 use faultline_kernel::{NodeId, RngVersion, Span, SpanRange, Time};

@@ -3,8 +3,8 @@
 use crate::base::read_json::{parse, read};
 use crate::scenario::JSON_BYTES_MAX;
 use crate::scenario::guest::{Spelling, hooks_of};
+use crate::scenario::migrations::stored_positions::read_step_keys;
 use crate::scenario::node_ranges;
-use crate::scenario::stored_positions::read_step_keys;
 use crate::{Error, Scenario};
 use serde_json::Value;
 

@@ -5,10 +5,11 @@
 use crate::base::read_json::read;
 use crate::catalogue::protocol_catalogue;
 use crate::catalogue::protocol_entry::ProtocolEntry;
+use crate::scenario::Scenario;
+use crate::scenario::migrations::former_focuses;
 use crate::scenario::story::Step;
 use crate::scenario::story::pointer::Pointer;
 use crate::scenario::story::task_rules::TaskRules;
-use crate::scenario::{Scenario, former_focuses};
 use crate::{Error, Input};
 use faultline_kernel::{Knob, NodeId, Time};
 use faultline_picture::PLACE_MAX;

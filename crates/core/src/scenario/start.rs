@@ -1,8 +1,8 @@
 //! Starts the simulator with what a scenario says.
 
 use super::Scenario;
+use super::migrations::stored_positions::first_late_note;
 use super::protocol_parts::invalid_config;
-use super::stored_positions::first_late_note;
 use crate::Error;
 use crate::catalogue::protocol_entry::ProtocolEntry;
 use faultline_kernel::{EarlierOperation, NodeId};

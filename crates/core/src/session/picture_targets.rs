@@ -3,7 +3,7 @@
 use crate::base::unknown_names::nearest_first;
 use crate::catalogue::words;
 use crate::picture::{self, Picture, Point, PossibleTarget};
-use crate::scenario::former_focuses;
+use crate::scenario::migrations::former_focuses;
 use crate::session::Session;
 
 /// How many names a warning offers at most.

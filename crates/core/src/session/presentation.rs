@@ -2,7 +2,7 @@
 
 use super::Session;
 use crate::picture::Direction;
-use crate::scenario::former_focuses;
+use crate::scenario::migrations::former_focuses;
 use faultline_picture::sequence;
 
 impl Session {

@@ -25,6 +25,7 @@ pub use what_if::{as_what_if, of_what_if, tour_of_what_if};
 
 use crate::base::read_json::parse;
 use crate::catalogue::protocol_names;
+use crate::scenario::migrations::link_endings;
 use crate::sources::library;
 use crate::sources::script::stored;
 use crate::{Error, Scenario};
@@ -252,14 +253,11 @@ fn has_words(text: &str) -> bool {
     text.trim_ascii().bytes().any(|byte| byte.is_ascii_whitespace())
 }
 
-/// Earlier releases wrote records that end in `_` or `-`, which GitHub and others leave out of a
-/// link. Only a whole group of four characters can end so, which tells how many are missing.
+/// The JSON in a record, which may have lost its ending.
 fn inflate(record: &str) -> Result<String, Error> {
     inflate_as_written(record).or_else(|error| {
-        let endings = ["_", "-", "__", "___"].into_iter();
-        endings
-            .filter(|ending| (record.len() + ending.len()).is_multiple_of(4))
-            .filter_map(|ending| inflate_as_written(&[record, ending].concat()).ok())
+        link_endings::completions(record)
+            .filter_map(|completed| inflate_as_written(&completed).ok())
             // By chance, an ending may also close a record that has lost much more.
             .find(|json| parse(json).is_ok())
             .ok_or(error)

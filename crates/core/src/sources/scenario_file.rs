@@ -5,7 +5,6 @@
 //! where it has only one meaning; the page loads it with the first file.
 
 pub(crate) mod diagrams;
-mod dotted_ballots;
 mod error_position;
 mod punctuation;
 mod spelling;

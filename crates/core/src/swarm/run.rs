@@ -228,7 +228,7 @@ impl SwarmRun {
     pub fn check_value(&self) -> String {
         let mut digest = Digest::default();
         digest.bytes(&self.canonical());
-        crate::scenario::stored_positions::check_text(digest.value())
+        crate::scenario::saved_run::check_text(digest.value())
     }
 
     /// Plays a scenario to the end of its golden file, else to its own end, else to `default_end`.

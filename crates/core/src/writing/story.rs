@@ -3,7 +3,7 @@
 use crate::catalogue::words::{plain, say};
 use crate::results::identity::{StoryIdentity, known_title, written};
 use crate::results::outline::of_words;
-use crate::scenario::former_focuses::read_in_story;
+use crate::scenario::migrations::former_focuses::read_in_story;
 use crate::scenario::story::pointer::WORDS_CHARS_MAX;
 use crate::sources::script::write_story;
 use crate::words::translated;

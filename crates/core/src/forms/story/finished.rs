@@ -1,8 +1,8 @@
 //! Makes a story of a draft in which nothing is missing.
 
-use super::draft::{StagedStep, StoryDraft};
 use crate::catalogue::words::say;
 use crate::forms::settings;
+use crate::scenario::migrations::story_draft::{StagedStep, StoryDraft};
 use crate::scenario::story::{Question, Step};
 use crate::session::Session;
 use crate::{Error, Scenario};

@@ -1,9 +1,9 @@
 //! Makes a story of a stored draft and its run, and finds where the two may not fit.
 
-use super::draft::{StagedStep, StoryDraft};
 use super::finished::with_story;
 use super::unfinished::readable_steps;
 use crate::forms::settings;
+use crate::scenario::migrations::story_draft::{StagedStep, StoryDraft};
 use crate::session::Session;
 use crate::{Error, Scenario};
 

@@ -1,6 +1,6 @@
 //! Makes a story of a draft that is not finished: whatever was written is in the scenario.
 
-use super::draft::StagedStep;
+use crate::scenario::migrations::story_draft::StagedStep;
 use crate::scenario::story::{Question, Step};
 use crate::session::Session;
 use faultline_kernel::Time;

@@ -1,13 +1,13 @@
 //! Gives the keys and values of a scenario the one spelling that [`crate::Scenario`] reads. What is
 //! not understood stays as it is, and the reader says what is wrong with it.
 
-use super::dotted_ballots;
 use super::values::{ambiguous_time, read_knob, read_span, switch, whole_number, without_unit};
 use crate::base::error::quoted;
 use crate::base::typography::{is_dash, is_invisible};
 use crate::catalogue::protocol_catalogue;
 use crate::catalogue::protocol_entry::ProtocolEntry;
 use crate::catalogue::protocol_names::ProtocolName;
+use crate::scenario::migrations::dotted_ballots;
 use crate::sources::library;
 use crate::{Error, NodeId};
 use faultline_script::amounts;

@@ -2,7 +2,8 @@
 //!
 //! Each draft is an entry of its own, with its run. No entry is changed or removed here.
 
-use super::draft::StoryDraft;
+use super::story_draft::StoryDraft;
+use crate::base::draft_storage::DraftStorage;
 use crate::base::read_json::read_json;
 use crate::scenario::JSON_BYTES_MAX;
 use serde::{Deserialize, Serialize};
@@ -12,22 +13,6 @@ use std::cmp::Reverse;
 const FORMAT: u32 = 1;
 /// How many drafts are kept.
 const DRAFTS_MAX: usize = 50;
-
-/// Texts by their ids, such as the storage of a browser.
-pub trait DraftStorage {
-    /// The ids of all entries.
-    fn ids(&self) -> Vec<String>;
-    /// The text of an entry.
-    fn read(&self, id: &str) -> Option<String>;
-    /// Writes an entry; `false` if the storage is denied or full. Nothing has changed then.
-    fn write(&mut self, id: &str, text: &str) -> bool;
-    /// Removes an entry.
-    fn remove(&mut self, id: &str);
-    /// An id that no tab has used.
-    fn new_id(&mut self) -> String;
-    /// The time in milliseconds since 1970.
-    fn now_ms(&self) -> u64;
-}
 
 /// An entry in the list of all drafts.
 pub struct DraftRow {

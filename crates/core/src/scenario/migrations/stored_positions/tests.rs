@@ -1,4 +1,5 @@
 use super::*;
+use crate::Scenario;
 use crate::run::positions;
 use crate::sources::link;
 use crate::{Command, Counting, Input, ScheduledInput, Session, protocols};

@@ -1,8 +1,8 @@
-//! The wording of commit 4c887e09, which targets of the form `PART:TEXT` mean for good.
+//! The labels of a run in the fixed wording that targets of the form `PART:TEXT` quote.
 
-use crate::catalogue::protocol_catalogue;
 use crate::catalogue::words::{self, TextArgument};
 use crate::run::scenario_run::ScenarioRun;
+use crate::scenario::migrations::former_wordings::if_reworded;
 use faultline_kernel::Value;
 use faultline_picture::Argument;
 
@@ -26,13 +26,8 @@ fn say_former(
         let parts: Vec<&str> = arguments.iter().map(|(_, argument)| argument.shown()).collect();
         return (!parts.is_empty()).then(|| parts.join(", "));
     }
-    if_reworded(play, id, &arguments).or_else(|| words::say_if_known(&[id], &arguments))
-}
-
-/// The message of `former_wordings.ftl` with this id.
-fn if_reworded(play: &ScenarioRun, id: &str, arguments: &[(&str, TextArgument)]) -> Option<String> {
-    let bundle = protocol_catalogue::entry(play.protocol.about.id)?.bundle()?;
-    words::say_from(bundle.former_words, id, arguments)
+    if_reworded(play.protocol.about.id, id, &arguments)
+        .or_else(|| words::say_if_known(&[id], &arguments))
 }
 
 fn argument(play: &ScenarioRun, argument: &Argument) -> TextArgument {
@@ -43,7 +38,7 @@ fn argument(play: &ScenarioRun, argument: &Argument) -> TextArgument {
         Argument::Value(value) => {
             let today = play.names().argument(protocol, *value);
             let Value::Word(word) = value else { return today };
-            match if_reworded(play, &[protocol, "word", word].join("-"), &[]) {
+            match if_reworded(protocol, &[protocol, "word", word].join("-"), &[]) {
                 Some(former) => today.shown_as(former),
                 None => today,
             }

@@ -4,9 +4,7 @@
 //! that came later. Links that are made now count steps: `after_steps`, and `steps` in a moment. A
 //! scenario has one counting for all its positions and its `check`.
 
-use crate::base::scene::Moment;
-use crate::catalogue::words;
-use crate::{Error, Scenario};
+use crate::Error;
 use serde_json::{Map, Value};
 
 /// How many kinds of notes each protocol had in its first release. Later ones stand after them in
@@ -18,7 +16,7 @@ generals=6 globalsnapshot=9 leaderless=14 locks=17 mail=10 mapreduce=13 multicas
 multipaxos=38 mutex=17 partitioning=10 paxos=25 pbft=26 primarybackup=19 pubsub=11 queue=18 \
 raft=67 rpc=11 rumour=13 shop=24 supervision=14 swim=23 video=7";
 
-/// The key under which a [`Scenario`] itself holds its counting.
+/// The key under which a [`crate::Scenario`] itself holds its counting.
 const COUNTING_KEY: &str = "counting";
 /// The keys of positions when they count events, and when they count steps.
 const INPUT_KEYS: [&str; 2] = ["after", "after_steps"];
@@ -28,50 +26,6 @@ const MOMENT_KEYS: [&str; 2] = ["events", "steps"];
 pub(crate) fn first_late_note(protocol: &str) -> Option<u8> {
     let mut rows = COUNTED_NOTES.split(' ').filter_map(|row| row.split_once('='));
     rows.find(|(id, _)| *id == protocol)?.1.parse().ok()
-}
-
-/// The digest of a log as scenarios write it.
-pub(crate) fn check_text(digest: u64) -> String {
-    format!("{digest:016x}")
-}
-
-impl Scenario {
-    /// What `difference_to_saved_run` says. `check_differs` is `None` as long as the run
-    /// has not been compared with the saved one.
-    pub(crate) fn difference(&self, check_differs: Option<bool>) -> Option<String> {
-        let Some(newer) = self.runs_by() else {
-            return check_differs?.then(|| words::plain("lab-check-differs"));
-        };
-        let id = match check_differs {
-            Some(true) => "lab-older-version-differs",
-            Some(false) => "lab-older-version-same",
-            None => "lab-older-version",
-        };
-        let protocol = words::word(&[&self.protocol, "title"]).into();
-        let versions =
-            [("protocol", protocol), ("made", self.version.into()), ("runs", newer.into())];
-        Some(words::say(id, &versions))
-    }
-
-    /// The stored moment at which it opens.
-    pub(crate) fn opening_moment(&self) -> Moment {
-        let time = self.open_us.unwrap_or_default();
-        self.moment.unwrap_or(Moment { events: u32::MAX, time })
-    }
-
-    /// The same without its branches and its positions among the events, which mean nothing under
-    /// other settings.
-    pub(crate) fn without_positions(self) -> Self {
-        Self {
-            counting: faultline_sim::Counting::Events,
-            end: None,
-            branches: Vec::new(),
-            branch: 0,
-            moment: None,
-            check: None,
-            ..self
-        }
-    }
 }
 
 /// Gives the positions in the JSON of a scenario that counts steps the keys of that counting.

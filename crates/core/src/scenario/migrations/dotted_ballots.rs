@@ -10,7 +10,7 @@ const BALLOTS: [(&str, &str); 3] =
     [("/tried", "tried"), ("/promised", "promised"), ("/accepted/ballot", "accepted")];
 
 /// Replaces the dotted ballots on the disks of a Paxos scenario with whole numbers.
-pub(super) fn renumber(scenario: &mut Value, protocol: &ProtocolEntry) -> Result<(), Error> {
+pub(crate) fn renumber(scenario: &mut Value, protocol: &ProtocolEntry) -> Result<(), Error> {
     if protocol.about.id != "paxos" {
         return Ok(());
     }
