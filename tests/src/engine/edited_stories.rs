@@ -2,7 +2,7 @@
 
 use super::step_by_step::{act, apply, sandbox, wait};
 use crate::support::random_commands::open;
-use faultline_lab::authoring::{self, OpenedDraft, open_draft, settings_of_story};
+use faultline_lab::authoring::{OpenedDraft, open_draft, settings_of_story};
 use faultline_lab::{
     Command, Input, Moment, NodeId, Scenario, Session, StoryDraft, library, library_scenario,
     playground,

@@ -2,7 +2,6 @@
 //! a figure does not wait for it.
 
 use crate::actions::course_place;
-use crate::base::lab::Session;
 use crate::browser::chunk::chunk;
 use crate::state::shown_run;
 use faultline_lab::drawing::{Medium, steps_as_json};

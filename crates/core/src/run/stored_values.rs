@@ -3,7 +3,6 @@
 //! A new one stores the value itself: a number, a node, microseconds, the id of a word. The
 //! spellings in [`former_values`](crate::scenario::migrations::former_values) hold as well.
 
-use crate::catalogue::words;
 use crate::run::event_text;
 use crate::scenario::migrations::former_values::{is_former_spelling, released_word};
 use faultline_kernel::{ProtocolInfo, Value};
@@ -21,12 +20,6 @@ pub fn store(about: &ProtocolInfo, value: Value) -> String {
         Value::Label(label) => label.as_str().to_owned(),
         Value::Number(_) | Value::Node(_) => event_text::value(about, value),
     }
-}
-
-/// A stored value as the page shows it.
-pub(crate) fn show(about: &ProtocolInfo, stored: &str) -> String {
-    let word = words::id(&[about.id, "word", stored]).filter(|_| stored != NOTHING);
-    word.map_or_else(|| words::data(stored), words::plain)
 }
 
 /// Whether a stored text means this value of a field.
@@ -61,7 +54,7 @@ mod tests {
     #[test]
     fn a_word_is_stored_by_its_id_and_its_spellings_hold() {
         let (swim, dead) = (about("swim"), Value::Word("dead"));
-        assert_eq!((store(swim, dead), show(swim, "dead")), ("dead".into(), "faulty".into()));
+        assert_eq!(store(swim, dead), "dead");
         assert!(["dead", "faulty"].iter().all(|stored| means(swim, "member", stored, dead)));
         assert!(!means(swim, "member", "alive", dead));
         let (dns, missing) = (about("dns"), Value::Word("none"));

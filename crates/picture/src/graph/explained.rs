@@ -1,9 +1,9 @@
 //! Labels the messages that a step or a sentence is about.
 
 use super::flights::Flight;
-use super::{Drawing, message_labels, tokens, traces};
+use super::{Drawing, message_labels, tokens, trails};
 
-/// Draws the chips and the words of the messages and traces that are explained.
+/// Draws the chips and the words of the messages and trails that are explained.
 pub(super) fn name(drawing: &mut Drawing<'_>, flights: &[Flight]) {
     let before = flights.iter().any(|it| it.is_needed).then(|| drawing.canvas.clone());
     tokens::draw(drawing, flights, true);

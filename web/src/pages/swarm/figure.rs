@@ -4,7 +4,6 @@ use super::SwarmPage;
 use crate::base::lab::{StoryPhase, link};
 use crate::dialog::share::{Share, Subject};
 use crate::figure::footer::{self, Parts};
-use faultline_lab::captions::Telling;
 use faultline_lab::playground::ControlRow;
 use yew::prelude::*;
 

@@ -18,7 +18,6 @@ use crate::widgets::column_panel::ColumnPanel;
 use crate::widgets::header::{ColumnTab, Header};
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::shared_widgets::{banner, start_button};
-use faultline_lab::captions::Telling;
 use faultline_lab::swarm::{RoleCount, SwarmSide, group_digits};
 use yew::prelude::*;
 

@@ -13,12 +13,11 @@ pub(super) mod swarm_picture;
 
 use crate::base::scene::{Moment, Scene};
 use crate::lower_views::{seconds_text, time_label};
-use crate::picture::Figures;
 use crate::picture::{self, Colour, Font, Picture, Rect, Shape, Subject};
 use crate::run::event_text::EventFormatter;
 use crate::run::scene_builder;
 use crate::sources::library;
-use crate::{Error, HeadlessRun, Scenario, Session, TimeScale};
+use crate::{Error, HeadlessRun, Scenario, TimeScale};
 use faultline_kernel::{NodeId, Time};
 use faultline_picture::Mark;
 use faultline_sim::EventKind;

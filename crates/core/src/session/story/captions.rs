@@ -8,7 +8,6 @@ use crate::catalogue::words::translated;
 use crate::scenario::story::Step;
 use crate::session::Session;
 use faultline_kernel::Time;
-use faultline_sim::Input;
 
 /// Sets whether a story shows only its author's captions, and no events between two steps.
 pub fn show_only(session: &mut Session, only_captions: bool) {
@@ -83,7 +82,7 @@ mod tests {
         {
             apply(&mut session, Command::RunTo(Time(time)));
             let story = session.story().expect("it is told");
-            let place = Place::at(Time(time), session.story_steps(), &story, false);
+            let place = Place::at(Time(time), &session.story.steps, &story, false);
             let place = place.expect("it has steps");
             assert_eq!((place.step, place.is_reached), (step, is_reached), "{time}");
             let caption = step - usize::from(!is_reached);

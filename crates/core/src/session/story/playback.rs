@@ -4,17 +4,12 @@
 use crate::run::expectation_check;
 use crate::scenario::TIME_MAX;
 use crate::scenario::expectation::Expectation;
-use crate::scenario::story::{Question, Step};
+use crate::scenario::story::Question;
 use crate::session::Session;
 use crate::{Command, Error, Scenario};
 use faultline_kernel::Time;
 
 impl Session {
-    /// The steps of the story, whether it is told or not.
-    pub(crate) fn story_steps(&self) -> &[Step] {
-        &self.story.steps
-    }
-
     /// Whether the run is the one that the story is about: the reader has not intervened.
     pub(in crate::session) fn follows_story(&self) -> bool {
         self.has_story() && self.left_story_at().is_none()
