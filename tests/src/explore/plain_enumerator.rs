@@ -11,8 +11,7 @@ use faultline_kernel::{NodeId, NodeStorage, Protocol, Span, SpanRange, Time};
 use faultline_lab::explore::questions;
 use faultline_protocols::{commit, crdt, fastpaxos, generals, multipaxos, mutex, paxos, raft};
 use faultline_sim::{
-    ErasedValue, EventKind, FlightView, Input, MessageId, Override, Run, ScheduledInput, SimConfig,
-    World,
+    ErasedValue, EventKind, FlightView, MessageId, Override, Run, ScheduledInput, SimConfig, World,
 };
 use faultline_worlds::{self as worlds, WorldConfig, WorldFactory};
 use std::collections::BTreeSet;
