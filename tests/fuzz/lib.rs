@@ -1,6 +1,6 @@
 //! What the targets share.
 
-use faultline_lab::{Command, Error, Scenario, Session};
+use faultline_lab::{Command, Error, Scenario, Session, describe};
 
 /// How many events of what was accepted are played.
 const EVENTS: u32 = 100;
@@ -24,5 +24,7 @@ pub fn play(read: Result<Scenario, Error>) {
         let _ = session.apply(command);
         session.work(EVENTS);
     }
-    drop((session.scene(), session.sentence(), session.properties()));
+    let timeline = session.timeline();
+    drop((describe::scene(timeline), describe::properties(timeline)));
+    drop(describe::sentence(&session));
 }

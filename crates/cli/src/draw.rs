@@ -16,7 +16,7 @@ use faultline_lab::drawing::{
     PictureKind, STAGE_SIZE, Still, StoryDrawing, StoryOptions, StoryViewKind, Style, Theme,
 };
 use faultline_lab::picture::{Point, SIZE_MAX, SIZE_MIN};
-use faultline_lab::{Error, Scenario, Time, recording, retelling};
+use faultline_lab::{Error, Scenario, Time, describe, recording, retelling};
 use lexopt::{Arg, Parser, ValueExt};
 
 const HELP: &str = "\
@@ -291,7 +291,7 @@ fn list_targets(
     if let Some(file) = file.filter(|file| file != "-") {
         print_to_stderr(&format!("--targets draws nothing, so {file} is not written"));
     }
-    for possible in picture_warnings::story_at(scenario, at)?.possible_targets(size) {
+    for possible in describe::possible_targets(&picture_warnings::story_at(scenario, at)?, size) {
         out.line(&format!("{:<44} {}", possible.target, possible.text))?;
     }
     Ok(ExitStatus::Success)

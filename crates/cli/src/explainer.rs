@@ -3,7 +3,7 @@
 
 use crate::out::{CliError, Out};
 use faultline_lab::playground::{self, Journal, JournalLine, NO_PLAYGROUND, Tone};
-use faultline_lab::{HeadlessRun, Scenario, Session, Time, protocols, words};
+use faultline_lab::{HeadlessRun, Scenario, Session, Time, describe, protocols, words};
 use std::ops::Range;
 
 /// What has been printed of a run.
@@ -42,7 +42,7 @@ impl Explainer {
 
     /// Prints the rules that a run breaks on purpose, which are the cause of much that follows.
     pub(crate) fn print_premise(scenario: &Scenario, out: &mut Out) -> Result<(), CliError> {
-        for rule in Session::open(scenario.clone())?.broken_rules() {
+        for rule in describe::broken_rules(Session::open(scenario.clone())?.timeline()) {
             let text = words::say("why-broken-rule", &[("rule", rule.into())]);
             out.line(&format!("     » {} {text}", Time::ZERO))?;
         }

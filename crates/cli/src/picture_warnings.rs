@@ -3,7 +3,7 @@
 use crate::out::{CliError, print_to_stderr};
 use faultline_lab::drawing::Still;
 use faultline_lab::picture::Point;
-use faultline_lab::{Command, Scenario, Session, Time};
+use faultline_lab::{Command, Scenario, Session, Time, describe};
 
 /// How many events are played at a time.
 const SLICE_EVENTS: u32 = 100_000;
@@ -11,7 +11,8 @@ const SLICE_EVENTS: u32 = 100_000;
 /// Warns if the scenario asks for an unknown view.
 pub(crate) fn of_view(scenario: &Scenario) -> Result<(), CliError> {
     if !scenario.is_swarm() && scenario.staging.has_focus() {
-        Session::open(scenario.clone())?.view_warning().inspect(|text| print_to_stderr(text));
+        describe::view_warning(Session::open(scenario.clone())?.timeline())
+            .inspect(|text| print_to_stderr(text));
     }
     Ok(())
 }
@@ -42,13 +43,13 @@ pub(crate) fn of_targets(
                     None => session.insert(story_at(scenario, Time::ZERO)?),
                 };
                 go_to(session, step.at_us)?;
-                session.target_warnings(size)
+                describe::target_warnings(&session, size)
             }
             // Of several steps at one time, a session shows the picture of the last.
             count => {
                 let mut shorter = scenario.clone();
                 shorter.steps.drain(index + 1..=index + count);
-                story_at(&shorter, step.at_us)?.target_warnings(size)
+                describe::target_warnings(&story_at(&shorter, step.at_us)?, size)
             }
         };
         for warning in warnings {
@@ -68,7 +69,7 @@ pub(crate) fn story_at(scenario: &Scenario, at: Time) -> Result<Session, CliErro
 }
 
 fn go_to(session: &mut Session, at: Time) -> Result<(), CliError> {
-    let is_played = at <= session.end().time;
+    let is_played = at <= session.timeline().end().time;
     session.apply(if is_played { Command::SeekTime(at) } else { Command::RunTo(at) })?;
     while session.work(SLICE_EVENTS) {}
     Ok(())

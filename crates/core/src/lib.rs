@@ -104,15 +104,19 @@ pub use scenario::story::{PossibleOutcome, Question, Step};
 pub use scenario::{Expectation, OpenView, Scenario};
 pub use search::shrink::Shrinker;
 pub use session::Session;
-pub use session::clients::RequestRow;
 pub use session::command::{Command, Tempo};
 pub use session::continuity::Continuity;
-pub use session::received;
+pub use session::describe::RequestRow;
+pub use session::display_state::DisplayState;
+pub use session::playback::Playback;
 pub use session::run_until::StopCondition;
+pub use session::story::Story;
 pub use session::story::captions;
 pub use session::story::task::{TaskState, TaskView};
 pub use session::story::view::{ExerciseView, QuestionView, StepView, StoryPhase, StoryView};
 pub use session::story::{moves, open_task};
+pub use session::timeline::Timeline;
+pub use session::{describe, saved};
 pub use sources::library::first_protocol;
 pub use sources::library::{
     choices, find as find_scenario, first as default_scenario, is_listed, library_with_summaries,

@@ -12,7 +12,7 @@ use crate::run::scenario_run::ScenarioRun;
 use crate::run::space_time;
 use crate::session::Session;
 use crate::swarm::SwarmSession;
-use crate::{Scenario, TimeScale};
+use crate::{Scenario, TimeScale, describe};
 use faultline_foreign::STEP_US;
 use faultline_kernel::{CellState, NodeId, ProtocolInfo, RoleShape, Span, StripCell, Time};
 use faultline_picture::side_after;
@@ -29,7 +29,13 @@ const LABELLED_MAX: usize = 120;
 /// The space-time diagram of the time before the moment of a session.
 #[must_use]
 pub fn space_time_diagram(session: &Session, length: Span) -> SpaceTimeDiagram {
-    diagram_of_scene(session.about(), &session.branch_run().play, &session.scene(), length)
+    let timeline = session.timeline();
+    diagram_of_scene(
+        timeline.about(),
+        &timeline.branch_run().play,
+        &describe::scene(timeline),
+        length,
+    )
 }
 
 pub(crate) fn diagram_of_scene(
@@ -64,8 +70,9 @@ pub(crate) fn diagram_of_scene(
 /// What the graph knows about the messages, leaders and partitions of a session's diagram.
 #[must_use]
 pub fn annotations(session: &Session, diagram: &SpaceTimeDiagram) -> Annotations {
-    let (play, scenario) = (&session.branch_run().play, session.opened_scenario());
-    annotations_of_scene(play, &session.scene(), scenario, diagram)
+    let timeline = session.timeline();
+    let (play, scenario) = (&timeline.branch_run().play, timeline.opened_scenario());
+    annotations_of_scene(play, &describe::scene(timeline), scenario, diagram)
 }
 
 pub(crate) fn annotations_of_scene(
@@ -137,19 +144,24 @@ fn cuts(
 /// The logs of all nodes at the moment of a session, or their fields if the protocol has no log.
 #[must_use]
 pub fn table(session: &Session, columns_max: usize) -> Table {
-    table_of_scene(session.node_table(columns_max), &session.branch_run().play, &session.scene())
+    let timeline = session.timeline();
+    table_of_scene(
+        describe::node_table(timeline, columns_max),
+        &timeline.branch_run().play,
+        &describe::scene(timeline),
+    )
 }
 
 /// The text of an entry in a log, with the names that the scenario gives to nodes.
 #[must_use]
 pub fn entry_text(session: &Session, cell: &StripCell) -> String {
-    session.branch_run().play.cell_text(cell)
+    session.timeline().branch_run().play.cell_text(cell)
 }
 
-/// The name that the scenario gives to a node, or else [`Session::short_name`].
+/// The name that the scenario gives to a node, or else [`crate::Timeline::short_name`].
 #[must_use]
 pub fn short_name(session: &Session, node: NodeId) -> String {
-    session.branch_run().play.drawn_short_name(node)
+    session.timeline().branch_run().play.drawn_short_name(node)
 }
 
 pub(crate) fn table_of_scene(table: NodeTable, play: &ScenarioRun, scene: &Scene) -> Table {

@@ -6,7 +6,7 @@ use crate::host_message::{
 use faultline_lab::scenario::{JSON_BYTES_MAX, TIME_MAX};
 use faultline_lab::{
     Command, Condition, Error, EventRow, MarkLevel, Moment, ScenarioFile, SceneNode, Session,
-    Tempo, Time, link, words,
+    Tempo, Time, describe, link, saved, words,
 };
 use js_sys::{JsString, Reflect};
 use serde::Serialize;
@@ -88,7 +88,9 @@ pub fn control(session: &mut Session, request: HostRequest) -> MessageToHost {
         HostRequest::Hello => return ready(),
         HostRequest::GetState => return MessageToHost::State(state(session)),
         HostRequest::GetLink => {
-            return MessageToHost::Link { link: link::encode(&session.scenario_for_link()) };
+            return MessageToHost::Link {
+                link: link::encode(&saved::scenario_for_link(session.timeline())),
+            };
         }
         HostRequest::Load { .. } => {
             let message = "load is no request about the open run".to_owned();
@@ -153,7 +155,7 @@ fn seek(session: &mut Session, time_us: Option<f64>, events: Option<f64>) -> Res
         (Some(time), _) => session.apply(Command::RunTo(Time(whole(time)))),
         (None, events) => {
             let events = u32::try_from(whole(events.unwrap_or(0.0))).unwrap_or(u32::MAX);
-            let events = session.events_at_count(events);
+            let events = session.timeline().events_at_count(events);
             // The session takes the nearest valid moment, so the time does not matter.
             session.apply(Command::Seek(Moment { events, time: Time::ZERO }))
         }
@@ -163,33 +165,34 @@ fn seek(session: &mut Session, time_us: Option<f64>, events: Option<f64>) -> Res
 /// The state of the session.
 #[must_use]
 pub fn state(session: &Session) -> State {
+    let timeline = session.timeline();
     let node = |node: &SceneNode| NodeState {
         name: node.id.to_string(),
         role: words::in_english(|| words::plain(node.role_word)),
         badge: node.badge,
-        condition: match session.simulated_condition(node.id) {
+        condition: match timeline.simulated_condition(node.id) {
             Condition::Up => "up",
             Condition::Down => "down",
             Condition::Paused => "paused",
         },
     };
-    let moment = session.moment();
+    let moment = timeline.moment();
     State {
-        protocol: session.protocol().to_owned(),
-        title: session.title().to_owned(),
+        protocol: timeline.protocol().to_owned(),
+        title: timeline.title().to_owned(),
         time_us: moment.time.0,
-        events: session.counted_events(),
-        playing: session.playing(),
-        sentence: session.sentence().map_or_else(String::new, |row| row.text),
-        nodes: session.scene().nodes.iter().map(node).collect(),
+        events: timeline.counted_events(),
+        playing: session.playback().playing(),
+        sentence: describe::sentence(session).map_or_else(String::new, |row| row.text),
+        nodes: describe::scene(timeline).nodes.iter().map(node).collect(),
     }
 }
 
 /// The message that the moment has changed.
 #[must_use]
 pub fn tick(session: &Session) -> MessageToHost {
-    let moment = session.moment();
-    MessageToHost::Tick { time_us: moment.time.0, events: session.counted_events() }
+    let moment = session.timeline().moment();
+    MessageToHost::Tick { time_us: moment.time.0, events: session.timeline().counted_events() }
 }
 
 /// The message about a marked event.
@@ -213,7 +216,7 @@ mod tests {
     fn an_invalid_request_is_an_error_and_changes_nothing() {
         let scenario = link::decode("p=raft&t=300000").expect("a good name");
         let mut session = Session::open(scenario).expect("it opens");
-        let before = session.scenario();
+        let before = saved::scenario(session.timeline());
         let seek = |time_us, events| HostRequest::Seek { time_us, events };
         let load = |link: Option<&str>| HostRequest::Load {
             link: link.map(str::to_owned),
@@ -232,10 +235,10 @@ mod tests {
             let reply = execute(&mut session, request.clone());
             let MessageToHost::Error { message, .. } = &reply else { panic!("{reply:?}") };
             assert!(message.contains(expected), "{request:?}: {reply:?}");
-            assert_eq!(session.scenario(), before);
+            assert_eq!(saved::scenario(session.timeline()), before);
         }
         assert_eq!(execute(&mut session, seek(Some(0.0), None)), MessageToHost::Reply);
-        assert_eq!(session.moment().time, Time::ZERO);
+        assert_eq!(session.timeline().moment().time, Time::ZERO);
     }
 
     #[test]
@@ -247,7 +250,10 @@ mod tests {
             let (link, scenario) = (link.map(str::to_owned), scenario.map(str::to_owned));
             let reply = execute(&mut session, HostRequest::Load { link, scenario });
             assert_eq!(reply, MessageToHost::Reply);
-            assert_eq!((session.protocol(), session.scenario().seed), ("echo", 7));
+            assert_eq!(
+                (session.timeline().protocol(), saved::scenario(session.timeline()).seed),
+                ("echo", 7)
+            );
         }
     }
 }

@@ -53,7 +53,7 @@ impl Lab {
     /// Lets `elapsed_ms` milliseconds pass if time runs, and continues long tasks. Returns whether
     /// the moment may have changed.
     pub fn tick(&mut self, elapsed_ms: f64) -> bool {
-        if self.session.pending() {
+        if self.session.timeline().pending() {
             self.session.work(10_000);
             return true;
         }

@@ -12,7 +12,7 @@ pub mod own_code;
 pub use faultline_wasm::Lab;
 
 use faultline_kernel::{KeyedRng, RngPurpose, Span, Time};
-use faultline_lab::{Command, HeadlessRun, Scenario, Session, Tempo};
+use faultline_lab::{Command, HeadlessRun, Scenario, Session, Tempo, describe};
 use faultline_sim::{EventKind, Workload};
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -112,34 +112,34 @@ impl RecordedSession {
     /// How many events are recorded.
     #[must_use]
     pub fn events(&self) -> u32 {
-        self.session.end().events
+        self.session.timeline().end().events
     }
 
     /// Bytes of memory that the history takes.
     #[must_use]
     pub fn bytes(&self) -> f64 {
         #[expect(clippy::cast_precision_loss, reason = "a figure to be printed")]
-        let bytes = self.session.heap_bytes() as f64;
+        let bytes = self.session.timeline().heap_bytes() as f64;
         bytes
     }
 
     /// Jumps to a random moment and makes its scene; how many messages fly there.
     pub fn jump(&mut self) -> u32 {
-        let end = self.session.end().time.0;
+        let end = self.session.timeline().end().time.0;
         let time = Time(self.rng.below(end));
         self.session.apply(Command::SeekTime(time)).expect("a seek is always possible");
         while self.session.work(100_000) {}
-        u32::try_from(self.session.scene().messages.len()).unwrap_or(u32::MAX)
+        u32::try_from(describe::scene(self.session.timeline()).messages.len()).unwrap_or(u32::MAX)
     }
 
     /// One frame of playing at a fixed pace: time passes, the scene is made.
     pub fn frame(&mut self) -> u32 {
-        if !self.session.playing() {
+        if !self.session.playback().playing() {
             let tempo = Command::Tempo(Tempo::Fixed(1.0));
             self.session.apply(tempo).expect("a tempo is always possible");
             self.session.apply(Command::Play).expect("as is playing");
         }
         self.session.tick(16.7);
-        u32::try_from(self.session.scene().messages.len()).unwrap_or(u32::MAX)
+        u32::try_from(describe::scene(self.session.timeline()).messages.len()).unwrap_or(u32::MAX)
     }
 }

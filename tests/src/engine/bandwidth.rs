@@ -5,10 +5,11 @@ use crate::support::iterations::iterations;
 use crate::support::random_commands::open;
 use faultline_kernel::{KeyedRng, NodeId, RngPurpose, Time};
 use faultline_lab::chaos::chaos;
-use faultline_lab::picture::{Point, Subject};
+use faultline_lab::picture::{Figures, Point, Subject};
 use faultline_lab::settings::{self, SettingScope};
 use faultline_lab::{
-    Bandwidth, Command, HeadlessRun, Input, Scenario, library_scenario, log_export, playground,
+    Bandwidth, Command, DisplayState, HeadlessRun, Input, Scenario, describe, library_scenario,
+    log_export, playground,
 };
 use faultline_sim::{EventKind, Record};
 use serde_json::{Value, json};
@@ -113,11 +114,14 @@ fn random_faults_keep_the_first_limits_and_a_swarm_refuses_them() {
 fn the_journal_the_sentence_and_the_graph_tell_of_an_overflow() {
     let mut session = open(&library_scenario("video", "infinite-bandwidth").expect("it exists"));
     apply(&mut session, Command::RunTo(Time(6_200_000)));
-    let narration = playground::point_at_narration(&mut session).expect("it has a playground");
+    let mut display = DisplayState::default();
+    let narration =
+        playground::point_at_narration(&session, &mut display).expect("it has a playground");
     assert_eq!(narration.sentences[0].id, "link-overflows");
     let lines = narration.journal.iter().filter(|line| line.text.contains("queue is full"));
     assert_eq!(lines.map(|line| 1 + line.repeats).sum::<usize>(), 3, "{:?}", narration.journal);
-    let picture = session.picture(Point::new(900.0, 520.0));
+    let picture =
+        describe::picture_with(&session, &display, Figures::ALL, Point::new(900.0, 520.0));
     let at_link = picture.marks.iter().filter(|mark| matches!(mark.subject, Subject::Link(..)));
     let drawn = format!("{:?}", at_link.collect::<Vec<_>>());
     assert!(drawn.contains("kbit/s") && drawn.contains("3 dropped"), "{drawn}");
@@ -133,14 +137,14 @@ fn any_moves_on_crowded_links_can_be_replayed_and_shared() {
         let mut rng = KeyedRng::new(seed, RngPurpose::Choose, &[]);
         for _ in 0..60 {
             let limit = Bandwidth::new(1 + rng.below(20) as u32, rng.below(4) as u32);
-            let messages = session.scene().messages;
+            let messages = describe::scene(session.timeline()).messages;
             let message = messages.get(rng.below(8) as usize).map(|message| message.name);
             let input = match (rng.below(9), message) {
                 (0, Some(message)) => Input::Drop { message },
                 (1, Some(message)) => Input::Deliver { message },
                 (2, Some(message)) => Input::Delay { message, by_us: 30_000 },
                 (3, Some(message)) => Input::Duplicate { message },
-                (4, _) => session.step_by_step_switch(),
+                (4, _) => session.timeline().step_by_step_switch(),
                 (5, _) => settings::bandwidth_input(&session, SettingScope::All, None),
                 (6, _) => {
                     settings::bandwidth_input(&session, SettingScope::Node(NodeId(1)), Some(limit))
@@ -149,13 +153,17 @@ fn any_moves_on_crowded_links_can_be_replayed_and_shared() {
             };
             act(&mut session, input);
             wait(&mut session, rng.below(80));
-            seen.push((session.moment(), session.scene().messages));
+            seen.push((session.timeline().moment(), describe::scene(session.timeline()).messages));
         }
         assert_is_shared(&session);
         overflows += log_export::csv(&session).matches("queue is full").count();
         for (moment, messages) in seen.into_iter().rev().step_by(7) {
             apply(&mut session, Command::Seek(moment));
-            assert_eq!(session.scene().messages, messages, "seed {seed} at {moment:?}");
+            assert_eq!(
+                describe::scene(session.timeline()).messages,
+                messages,
+                "seed {seed} at {moment:?}"
+            );
         }
     }
     assert!(overflows > 0);

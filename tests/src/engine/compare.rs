@@ -8,7 +8,8 @@ use faultline_lab::data_centres::{list, move_node};
 use faultline_lab::metrics::measure;
 use faultline_lab::playground::{self, ControlChange, start_scene};
 use faultline_lab::{
-    Command, Condition, Input, NodeId, Party, Scenario, Session, Time, library_scenario, script,
+    Command, Condition, Input, NodeId, Party, Scenario, Session, Time, describe, library_scenario,
+    saved, script,
 };
 
 fn playground(protocol: &str) -> Scenario {
@@ -43,7 +44,7 @@ fn a_cut_link_follows_the_leader_and_each_dot_opens_the_run_with_its_number() {
     act(&mut session, Input::CutLink { from, to: NodeId((from.0 + 1) % 5), both: true });
     let comparison = compared(&session, "compare.pre_vote.messages.2000", 5);
     assert!(notes(&comparison).contains("whichever node leads"));
-    let of_sweep = Actions::of(session.scenario()).expect("it is valid");
+    let of_sweep = Actions::of(saved::scenario(session.timeline())).expect("it is valid");
     let mut leaders = Vec::new();
     for (index, row) in comparison.chart().rows.iter().enumerate() {
         for dot in &row.dots {
@@ -127,7 +128,7 @@ fn violations_and_runs_without_a_result_are_shown() {
 fn actions_that_mean_something_else_are_named() {
     let mut session = open(&playground("raft"));
     wait(&mut session, 5);
-    let message = session.scene().messages[0].name;
+    let message = describe::scene(session.timeline()).messages[0].name;
     act(&mut session, Input::Drop { message });
     act(&mut session, Input::Loss { ppm: 200_000 });
     wait(&mut session, 300);
@@ -209,7 +210,7 @@ fn data_centres_are_resized_with_the_cluster_also_in_a_sweep() {
         let mut replay = open(&run);
         wait(&mut replay, 1_500);
         assert_eq!(Vec::from_iter(list(&replay).iter().map(|it| it.nodes.len())), sizes);
-        let actions = Actions::of(session.scenario()).expect("it is valid");
+        let actions = Actions::of(saved::scenario(session.timeline())).expect("it is valid");
         let mut swept = Scenario { seed: 1, ..actions.scenario().clone() };
         actions.set_knobs(&mut swept, &[("servers".into(), servers)]);
         let swept = actions.under(swept).expect("it is valid");
@@ -296,7 +297,8 @@ fn a_difference_under_nearly_every_seed_is_not_called_noise() {
 fn remaining_faults(run: &Scenario) -> Vec<String> {
     let end = run.inputs.last().expect("it has inputs").at;
     let session = open(&Scenario { open_us: Some(Time(end.0 + 1)), ..run.clone() });
-    let (scene, network) = (session.scene(), session.simulated_network());
+    let (scene, network) =
+        (describe::scene(session.timeline()), session.timeline().simulated_network());
     let stopped = scene.nodes.iter().filter(|node| node.condition != Condition::Up);
     let mut faults = Vec::from_iter(stopped.map(|node| format!("{} has stopped", node.id)));
     faults.extend(network.cuts().iter().map(|link| format!("{link:?} is cut")));
@@ -334,7 +336,8 @@ fn a_repair_goes_where_its_fault_went_under_any_leader() {
             act(&mut session, Input::Loss { ppm });
             wait(&mut session, 500);
         }
-        let (node, count) = (leader(&session), session.scene().nodes.len() as u32);
+        let (node, count) =
+            (leader(&session), describe::scene(session.timeline()).nodes.len() as u32);
         let [one, other] = [1, 2].map(|next| NodeId((node.0 + next) % count));
         let (faults, repairs) = faults_and_repairs(one, other).swap_remove(kind);
         let at_leader = [Input::Crash { node }, Input::Restart { node }];
@@ -342,7 +345,7 @@ fn a_repair_goes_where_its_fault_went_under_any_leader() {
             inputs.iter().for_each(|input| act(&mut session, input.clone()));
             wait(&mut session, 1);
         }
-        let actions = Actions::of(session.scenario()).expect("it is valid");
+        let actions = Actions::of(saved::scenario(session.timeline())).expect("it is valid");
         let mut swapped = 0;
         for seed in 1..=12 {
             let run = actions.under(Scenario { seed, ..actions.scenario().clone() });

@@ -7,7 +7,9 @@ use faultline_lab::playground::{
     self, ControlChange, ControlRow, explain_change, explain_swarm_change, keeping_settings,
     size_control, with_size,
 };
-use faultline_lab::{Command, Input, Scenario, Session, library_scenario, log_export, settings};
+use faultline_lab::{
+    Command, Input, Scenario, Session, describe, library_scenario, log_export, saved, settings,
+};
 
 fn started(protocol: &str) -> Session {
     let mut session = open(&sandbox(protocol));
@@ -41,7 +43,7 @@ fn replayed(session: &Session, id: &str, value: u64) -> Scenario {
 }
 
 fn present(session: &Session) -> u64 {
-    (session.nodes() - session.absent_nodes().len()) as u64
+    (session.timeline().nodes() - session.timeline().absent_nodes().len()) as u64
 }
 
 #[test]
@@ -67,7 +69,7 @@ fn servers_join_and_leave_without_a_new_election() {
         slide(&mut session, "servers", size);
         assert_eq!(present(&session), size);
         wait(&mut session, 600);
-        let nodes = session.scene().nodes;
+        let nodes = describe::scene(session.timeline()).nodes;
         for node in nodes.iter().take(size as usize) {
             assert_eq!((&node.strip, node.tentative_cells), (&nodes[0].strip, 0), "{size}");
             assert_eq!(node.badge, Some(1), "the term stays");
@@ -119,7 +121,7 @@ fn a_size_that_is_impossible_at_once_is_reached_by_waiting_and_in_steps() {
             sizes.push(step);
         }
         wait(&mut session, 10);
-        assert!(session.moment().time < Time(1_000_000));
+        assert!(session.timeline().moment().time < Time(1_000_000));
     }
     assert_eq!(sizes, [3, 2]);
 }
@@ -129,13 +131,13 @@ fn a_new_server_joins_the_leaders_side_of_a_partition() {
     let mut session = started("raft");
     act(&mut session, Input::cut(&[[0, 1, 2].map(NodeId).into()]));
     slide(&mut session, "servers", 6);
-    assert_eq!(session.scene().sides[0], [0, 1, 2, 5].map(NodeId));
+    assert_eq!(describe::scene(session.timeline()).sides[0], [0, 1, 2, 5].map(NodeId));
 }
 
 #[test]
 fn stories_hide_no_server() {
     let story = library_scenario("raft", "newcomer").expect("it is in the library");
-    assert_eq!(open(&story).absent_nodes(), []);
+    assert_eq!(open(&story).timeline().absent_nodes(), []);
 }
 
 #[test]
@@ -147,14 +149,22 @@ fn only_sites_that_have_joined_gossip() {
         wait(&mut session, 300);
         slide(&mut session, "nodes", 32);
         wait(&mut session, 500);
-        let knows = session.scene().nodes.into_iter().map(|node| node.role.id != "susceptible");
+        let knows = describe::scene(session.timeline())
+            .nodes
+            .into_iter()
+            .map(|node| node.role.id != "susceptible");
         assert!(knows.eq((0..40).map(|site| site < 32)));
         slide(&mut session, "nodes", 20);
         wait(&mut session, 40);
         let mut contacts = Vec::new();
         for _ in 0..20 {
             wait(&mut session, 10);
-            contacts.extend(session.scene().messages.iter().map(|it| it.name.from.max(it.name.to)));
+            contacts.extend(
+                describe::scene(session.timeline())
+                    .messages
+                    .iter()
+                    .map(|it| it.name.from.max(it.name.to)),
+            );
         }
         assert_eq!(contacts.iter().max(), Some(&NodeId(19)));
         assert_is_shared(&session);
@@ -168,13 +178,13 @@ fn one_slider_leads_from_five_sites_to_a_swarm_and_back() {
     let session = open(&replayed(&started("rumour"), "fanout", 2));
     for size in [5, 200, 1_000] {
         let graph = open(&replayed(&session, "nodes", size));
-        assert_eq!((present(&graph), graph.moment().time), (size, Time(3_000)));
+        assert_eq!((present(&graph), graph.timeline().moment().time), (size, Time(3_000)));
     }
     let swarm = replayed(&session, "nodes", 1_000_000);
     assert!(swarm.is_swarm() && swarm.inputs.len() == 1);
     assert_eq!(size_control(&swarm).map(|control| control.row.value), Some(1_000_000));
     let back = with_size(&swarm, 30).expect("it is allowed");
-    assert_eq!((back.is_swarm(), back.config), (false, session.scenario().config));
+    assert_eq!((back.is_swarm(), back.config), (false, saved::scenario(session.timeline()).config));
 }
 
 #[test]
@@ -184,9 +194,9 @@ fn more_acceptors_replay_the_readers_proposal_and_go_on_from_there() {
     wait(&mut session, 500);
     let mut larger = open(&replayed(&session, "acceptors", 5));
     assert_eq!((present(&larger), settings::intervention_count(&larger)), (7, 1));
-    assert_eq!(larger.moment().time.0 / 1_000, 100);
+    assert_eq!(larger.timeline().moment().time.0 / 1_000, 100);
     wait(&mut larger, 500);
-    let text = playground::narration_of(&larger).expect("it has a playground").text();
+    let text = playground::narration_of(&larger, None).expect("it has a playground").text();
     assert!(text.contains("The value blue is chosen."), "{text}");
 }
 
@@ -257,6 +267,8 @@ fn the_list_of_members_names_a_node_and_leaves_the_requests_as_they_were_release
     let mut session = started("rumour");
     assert!(session.apply(Command::Intervene(Input::Members { last: NodeId(40) })).is_err());
     act(&mut session, Input::Members { last: NodeId(39) });
-    assert!(session.scenario().to_json().contains(r#""do":"members","node":"n40""#));
+    assert!(
+        saved::scenario(session.timeline()).to_json().contains(r#""do":"members","node":"n40""#)
+    );
     assert_eq!(present(&session), 40);
 }

@@ -7,10 +7,10 @@ use crate::support::damaged_input::random_index;
 use crate::support::iterations::iterations;
 use crate::support::random_commands::open;
 use faultline_kernel::{DamageKind, KeyedRng, NodeId, Protocol, RngPurpose, Time};
-use faultline_lab::picture::Point;
+use faultline_lab::picture::{Figures, Point};
 use faultline_lab::{
-    Command, Damage, DamageValue, HeadlessRun, Input, Scenario, ScheduledInput, Session, TaskState,
-    damage_form, library_scenario, log_export, playground,
+    Command, Damage, DamageValue, DisplayState, HeadlessRun, Input, Scenario, ScheduledInput,
+    Session, TaskState, damage_form, describe, library_scenario, log_export, playground,
 };
 use faultline_protocols::{paxos::Paxos, raft::Raft};
 use faultline_sim::EventKind;
@@ -29,16 +29,20 @@ fn damage(session: &mut Session, node: u32, label: &str, value: &str) {
 }
 
 fn journal(session: &Session) -> String {
-    playground::journal_of(session).into_iter().map(|line| line.text + "\n").collect()
+    playground::journal_of(session, &DisplayState::default())
+        .into_iter()
+        .map(|line| line.text + "\n")
+        .collect()
 }
 
 fn violated(session: &Session) -> Vec<&'static str> {
-    let rows = session.about().properties.iter().zip(session.properties());
+    let rows =
+        session.timeline().about().properties.iter().zip(describe::properties(session.timeline()));
     rows.filter(|(_, row)| row.broken.is_some()).map(|(property, _)| property.id).collect()
 }
 
 fn log_lengths(session: &Session) -> Vec<usize> {
-    session.scene().nodes[..5].iter().map(|node| node.strip.len()).collect()
+    describe::scene(session.timeline()).nodes[..5].iter().map(|node| node.strip.len()).collect()
 }
 
 /// Raft after a write at its leader n1, which reaches only the first so many servers.
@@ -73,7 +77,8 @@ fn a_wrong_match_index_commits_a_write_that_is_then_lost() {
     let told = journal(&session);
     assert!(told.contains("You damaged n1: “match index for n3” is set to 2."), "{told}");
     assert!(told.contains("This happened after n1 was damaged."), "{told}");
-    let sentences = playground::narration_of(&session).expect("it has a playground").sentences;
+    let sentences =
+        playground::narration_of(&session, None).expect("it has a playground").sentences;
     assert!(sentences[0].text.contains("violated after n1 was damaged"), "{sentences:?}");
     assert_is_shared(&session);
     apply(&mut session, Command::Undo);
@@ -173,7 +178,7 @@ fn damage_does_not_solve_a_task() {
     act(&mut session, Input::Damage { node: n(2), damage });
     wait(&mut session, 100);
     assert_eq!(violated(&session), ["vote-once"]);
-    assert_eq!(session.task().expect("it has one").state, TaskState::Failed);
+    assert_eq!(session.story().task().expect("it has one").state, TaskState::Failed);
 }
 
 /// Damage with a number near those of a short run or at the limit, a node, or no value.
@@ -198,7 +203,7 @@ fn damaged_scenario(seed: u64) -> Scenario {
         2 => (chaos_scenarios::raft_membership_changes(None, seed / 4), Raft::DAMAGES),
         _ => (chaos_scenarios::paxos(seed / 4), Paxos::DAMAGES),
     };
-    let nodes = open(&scenario).nodes() as u64;
+    let nodes = open(&scenario).timeline().nodes() as u64;
     let rng = &mut KeyedRng::new(seed, RngPurpose::Crash, &[]);
     for _ in 0..20 + rng.below(100) {
         let (at, input) = (Time(rng.below(UNTIL.0)), random_damage(kinds, nodes, rng));
@@ -229,11 +234,17 @@ fn no_damage_makes_a_handler_or_a_checker_panic() {
 fn a_damaged_run_can_be_explained_and_drawn_in_every_view() {
     on_all_cores(iterations("FAULTLINE_DAMAGED_PICTURES", 40), |seed| {
         let mut session = open(&damaged_scenario(seed));
-        for (view, _) in session.focuses() {
+        for (view, _) in describe::focuses(session.timeline()) {
             wait(&mut session, 400);
             session.set_focus(view);
-            assert!(playground::point_at_narration(&mut session).is_some(), "{seed}");
-            assert!(!session.picture(Point::new(950.0, 600.0)).marks.is_empty(), "{seed}");
+            let mut display = DisplayState::default();
+            assert!(playground::point_at_narration(&session, &mut display).is_some(), "{seed}");
+            assert!(
+                !describe::picture_with(&session, &display, Figures::ALL, Point::new(950.0, 600.0))
+                    .marks
+                    .is_empty(),
+                "{seed}"
+            );
         }
     });
 }

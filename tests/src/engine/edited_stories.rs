@@ -5,7 +5,7 @@ use crate::support::random_commands::open;
 use faultline_lab::authoring::{OpenedDraft, open_draft, settings_of_story};
 use faultline_lab::{
     Command, Input, Moment, NodeId, Scenario, Session, StoryDraft, library, library_scenario,
-    playground,
+    playground, saved,
 };
 use serde_json::{Value, json};
 
@@ -13,8 +13,9 @@ const LEADER: NodeId = NodeId(0);
 
 /// A draft about the run of a session, as the form editor has stored it.
 fn stored(session: &Session, steps: &Value) -> Value {
+    let timeline = session.timeline();
     json!({
-        "protocol": session.protocol(), "run": session.title(), "title": session.title(),
+        "protocol": timeline.protocol(), "run": timeline.title(), "title": timeline.title(),
         "summary": "", "steps": steps, "settings": settings_of_story(session),
     })
 }
@@ -35,8 +36,10 @@ fn written() -> (Session, Value, Vec<Moment>) {
                 .and_then(|it| it.deliver.clone()),
         };
         act(&mut session, input.expect("the leader has sent it a message"));
-        moments.push(session.moment());
-        steps.push(json!({ "at_us": session.moment().time, "text": format!("Move {node}.") }));
+        moments.push(session.timeline().moment());
+        steps.push(
+            json!({ "at_us": session.timeline().moment().time, "text": format!("Move {node}.") }),
+        );
     }
     let draft = stored(&session, &json!(steps));
     (session, draft, moments)
@@ -51,25 +54,25 @@ fn reopened(run: &Scenario, draft: &Value) -> OpenedDraft {
 #[test]
 fn a_draft_names_the_first_step_that_a_rewind_has_left_behind() {
     let (mut session, mut draft, moments) = written();
-    assert_eq!(reopened(&session.scenario(), &draft).step_of_other_branch, None);
+    assert_eq!(reopened(&saved::scenario(session.timeline()), &draft).step_of_other_branch, None);
     for (moment, step) in [(moments[3], 4), (moments[1], 2)] {
         apply(&mut session, Command::Seek(moment));
         act(&mut session, Input::request(LEADER, None));
-        let opened = reopened(&session.scenario(), &draft);
+        let opened = reopened(&saved::scenario(session.timeline()), &draft);
         assert_eq!((opened.step_of_other_branch, opened.scenario.steps.len()), (Some(step), 5));
     }
     draft["steps"].as_array_mut().expect("it is a list").truncate(2);
-    assert_eq!(reopened(&session.scenario(), &draft).step_of_other_branch, None);
+    assert_eq!(reopened(&saved::scenario(session.timeline()), &draft).step_of_other_branch, None);
 }
 
 #[test]
 fn a_draft_with_an_empty_step_or_other_settings_opens_and_says_so() {
     let (session, mut draft, _) = written();
-    let whole = reopened(&session.scenario(), &draft);
+    let whole = reopened(&saved::scenario(session.timeline()), &draft);
     assert!(whole.unfinished.is_none() && !whole.has_other_settings);
     assert!(reopened(&Scenario { seed: 99, ..sandbox("raft") }, &draft).has_other_settings);
     draft["steps"][1]["text"] = json!("");
-    let opened = reopened(&session.scenario(), &draft);
+    let opened = reopened(&saved::scenario(session.timeline()), &draft);
     assert!(opened.unfinished.is_some());
     let texts = Vec::from_iter(opened.scenario.steps.into_iter().map(|step| step.text));
     assert_eq!(texts, ["Move 0.", "Move 2.", "Move 3.", "Move 4."]);
@@ -106,7 +109,7 @@ fn a_run_that_has_left_its_story_does_not_get_faster_and_faster() {
         for _ in 0..200 {
             session.tick(50.0);
         }
-        session.moment().time
+        session.timeline().moment().time
     });
     assert!(told <= untold, "{told} and {untold}");
 }

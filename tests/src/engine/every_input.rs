@@ -6,7 +6,7 @@ use crate::support::random_commands::open;
 use faultline_lab::compare::Actions;
 use faultline_lab::settings::{self, Setting};
 use faultline_lab::{
-    Command, Damage, Input, NodeId, RoleShape, Scenario, Session, Time, space_time,
+    Command, Damage, Input, NodeId, RoleShape, Scenario, Session, Time, describe, saved, space_time,
 };
 
 fn damage(node: NodeId, field: &str, about: Option<NodeId>, value: &str) -> Input {
@@ -14,7 +14,7 @@ fn damage(node: NodeId, field: &str, about: Option<NodeId>, value: &str) -> Inpu
 }
 
 pub(super) fn leader(session: &Session) -> NodeId {
-    let nodes = session.scene().nodes;
+    let nodes = describe::scene(session.timeline()).nodes;
     nodes.iter().find(|node| node.role.shape == RoleShape::Crowned).expect("it was elected").id
 }
 
@@ -65,7 +65,7 @@ fn damage_to_the_leader_is_done_to_the_leader_of_each_of_many_runs() {
     let follower = NodeId((first.0 + 1) % 5);
     act(&mut session, damage(first, "next-index", Some(follower), "1"));
     act(&mut session, damage(first, "voted-for", None, &first.to_string()));
-    let actions = Actions::of(session.scenario()).expect("it is valid");
+    let actions = Actions::of(saved::scenario(session.timeline())).expect("it is valid");
     let mut leaders = Vec::new();
     for seed in 1..=8 {
         let scenario =

@@ -9,7 +9,9 @@ use faultline_lab::course::CourseFile;
 use faultline_lab::diagram::{self, Ask, Clock, Diagram, Edit, Spot};
 use faultline_lab::drawing::Theme;
 use faultline_lab::picture::{Point, Shape};
-use faultline_lab::{Command, HeadlessRun, Input, ScenarioFile, Session, link, recording};
+use faultline_lab::{
+    Command, HeadlessRun, Input, ScenarioFile, Session, describe, link, recording,
+};
 use serde_json::json;
 
 /// The example in the chapter on time of Coulouris and others, Distributed Systems.
@@ -168,7 +170,7 @@ fn a_question_hides_its_answer_is_decided_by_the_run_and_counts_in_a_course() {
             CourseFile::from_bytes(course.as_bytes()).unwrap().course().unwrap().points(),
             1
         );
-        let picture = Session::open(story).unwrap().picture(Point::new(900.0, 500.0));
+        let picture = describe::picture(&Session::open(story).unwrap(), Point::new(900.0, 500.0));
         let shapes = picture.marks.iter().flat_map(|mark| &mark.shapes);
         let texts: Vec<&String> = shapes
             .filter_map(|it| if let Shape::Text(_, text, ..) = it { Some(text) } else { None })

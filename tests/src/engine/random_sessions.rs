@@ -8,7 +8,7 @@ use crate::support::library_scenarios::sampled_scenarios;
 use crate::support::random_commands::{apply, open, random_session};
 use faultline_kernel::Time;
 use faultline_lab::chaos::chaos;
-use faultline_lab::{Command, Scenario, Session, link};
+use faultline_lab::{Command, Scenario, Session, describe, link, saved};
 
 /// How many random sessions each scenario gets; `FAULTLINE_JOURNEYS` asks for more.
 fn session_count() -> u64 {
@@ -17,7 +17,7 @@ fn session_count() -> u64 {
 
 /// What was done, apart from how far it was played since and the user's position.
 pub(super) fn without_position(session: &Session) -> Scenario {
-    let mut scenario = session.scenario();
+    let mut scenario = saved::scenario(session.timeline());
     for branch in &mut scenario.branches {
         branch.end = None;
     }
@@ -25,21 +25,25 @@ pub(super) fn without_position(session: &Session) -> Scenario {
 }
 
 pub(super) fn check_link_restores_it(id: &str, session: &Session) {
-    let canonical = session.scenario();
+    let canonical = saved::scenario(session.timeline());
     let decoded = link::decode(&link::encode(&canonical)).expect("our own link");
     assert_same_scenario(&decoded, &canonical, id);
     let again = open(&decoded);
     // Only the notice of a search that found no milestone is not in a link.
-    let said = session.notice().filter(|said| !said.starts_with("No milestone until "));
-    assert_eq!(again.notice(), said, "{id}");
-    assert_same_scenario(&again.scenario(), &canonical, &format!("{id}: opened again"));
-    assert_eq!(again.scene(), session.scene(), "{id}");
+    let said = session.timeline().notice().filter(|said| !said.starts_with("No milestone until "));
+    assert_eq!(again.timeline().notice(), said, "{id}");
+    assert_same_scenario(
+        &saved::scenario(again.timeline()),
+        &canonical,
+        &format!("{id}: opened again"),
+    );
+    assert_eq!(describe::scene(again.timeline()), describe::scene(session.timeline()), "{id}");
 }
 
 pub(super) fn check_undo_and_redo(id: &str, before: &Scenario, mut session: Session) {
     let done = without_position(&session);
     let mut count = 0;
-    while session.can_undo() {
+    while session.timeline().can_undo() {
         apply(&mut session, Command::Undo);
         count += 1;
     }

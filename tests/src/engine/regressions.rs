@@ -3,6 +3,7 @@
 use faultline_kernel::{NodeId, Time};
 use faultline_lab::{
     Command, Condition, Error, HeadlessRun, Input, MarkLevel, Moment, Scenario, Session, Tempo,
+    describe, saved,
 };
 use faultline_sim::{EventKind, Record};
 use serde_json::{Value, json};
@@ -34,7 +35,7 @@ fn apply(session: &mut Session, command: Command) {
 fn play_until(session: &mut Session, time: Time) {
     apply(session, Command::Tempo(Tempo::Fixed(1.0)));
     apply(session, Command::Play);
-    while session.playing() && session.moment().time < time {
+    while session.playback().playing() && session.timeline().moment().time < time {
         session.tick(10.0);
     }
     apply(session, Command::Pause);
@@ -101,7 +102,7 @@ fn a_partition_that_separates_no_nodes_has_no_effect_and_keeps_the_current_one()
     assert_eq!(times(EventKind::NoEffect), [1_000, 3_000, 4_000]);
     let mut session = Session::open(scenario).expect("it opens");
     play_until(&mut session, Time(5_000));
-    assert_eq!(session.scene().sides.len(), 2);
+    assert_eq!(describe::scene(session.timeline()).sides.len(), 2);
 }
 
 #[test]
@@ -158,11 +159,11 @@ fn time_that_is_no_number_passes_nothing_and_breaks_nothing() {
     session.tick(f64::NAN);
     session.tick(f64::INFINITY);
     session.tick(f64::NEG_INFINITY);
-    let before = session.moment();
+    let before = session.timeline().moment();
     (0..10).for_each(|_| {
         session.tick(100.0);
     });
-    assert!(session.moment().time > before.time);
+    assert!(session.timeline().moment().time > before.time);
 }
 
 #[test]
@@ -173,7 +174,7 @@ fn a_network_slower_than_the_fastest_tempo_can_be_played() {
     for _ in 0..100 {
         session.tick(100.0);
     }
-    assert!(session.moment().time > Time(1_000_000));
+    assert!(session.timeline().moment().time > Time(1_000_000));
 }
 
 #[test]
@@ -184,10 +185,10 @@ fn a_run_that_differs_from_its_link_can_still_be_played() {
         "check": "0000000000000000",
     });
     let mut session = session("raft", &parts);
-    assert!(session.notice().is_some());
+    assert!(session.timeline().notice().is_some());
     apply(&mut session, Command::End);
     apply(&mut session, Command::Play);
-    assert!(session.playing());
+    assert!(session.playback().playing());
 }
 
 #[test]
@@ -201,10 +202,10 @@ fn a_scenario_that_is_still_opening_is_all_there() {
     });
     let scenario = scenario("raft", &parts);
     let mut session = Session::open(scenario.clone()).expect("it opens");
-    assert!(session.pending());
-    assert_eq!(session.scenario(), scenario);
+    assert!(session.timeline().pending());
+    assert_eq!(saved::scenario(session.timeline()), scenario);
     while session.work(100_000) {}
-    assert_eq!(session.branches().len(), 2);
+    assert_eq!(describe::branches(session.timeline()).len(), 2);
 }
 
 #[test]
@@ -216,7 +217,7 @@ fn a_branch_finds_a_number_whatever_numbers_there_are() {
     let mut session = session("raft", &parts);
     apply(&mut session, Command::Start);
     apply(&mut session, Command::Intervene(Input::Heal));
-    let ids: Vec<u32> = session.branches().iter().map(|row| row.id).collect();
+    let ids: Vec<u32> = describe::branches(session.timeline()).iter().map(|row| row.id).collect();
     assert_eq!(ids, [0, u32::MAX, 1]);
 }
 
@@ -231,13 +232,13 @@ fn what_is_done_on_a_branch_is_not_done_before_it_however_early_it_is_written_fo
         "moment": { "events": 60, "time_us": 2_000_000 },
     });
     let mut session = session("raft", &parts);
-    let all = session.events(0..session.end().events);
+    let all = describe::events(session.timeline(), 0..session.timeline().end().events);
     let crash = all.iter().find(|row| row.mark.is_some_and(|mark| mark == MarkLevel::Intervention));
     let crash = crash.expect("it was done").event;
     assert!(crash >= 40, "{crash}");
     for row in all.iter().filter(|row| row.moment.events > 5) {
         apply(&mut session, Command::Seek(row.moment));
-        let up = session.scene().nodes[0].condition == Condition::Up;
+        let up = describe::scene(session.timeline()).nodes[0].condition == Condition::Up;
         assert_eq!(up, row.event < crash, "{row:?}");
     }
 }
@@ -260,10 +261,13 @@ fn what_a_client_cannot_ask_is_refused_wherever_it_stands() {
 fn a_scenario_opens_at_its_time_and_is_recorded_to_its_end() {
     let parts = json!({ "open_us": 100_000, "end": { "events": 30, "time_us": 400_000 } });
     let session = session("raft", &parts);
-    assert_eq!(session.moment().time, Time(100_000));
-    assert!((30..40).contains(&session.end().events), "30 events, and the step they end in");
+    assert_eq!(session.timeline().moment().time, Time(100_000));
+    assert!(
+        (30..40).contains(&session.timeline().end().events),
+        "30 events, and the step they end in"
+    );
     let parts = json!({ "open_us": 700_000, "end": { "events": 30, "time_us": 400_000 } });
-    assert_eq!(self::session("raft", &parts).moment().time, Time(700_000));
+    assert_eq!(self::session("raft", &parts).timeline().moment().time, Time(700_000));
 }
 
 /// Five quiet seconds, and back to the second one.
@@ -271,7 +275,7 @@ fn in_quiet_time(inputs: &Value) -> Session {
     let mut session = session("echo", &json!({ "inputs": inputs }));
     play_until(&mut session, Time(5_000_000));
     apply(&mut session, Command::SeekTime(Time(1_000_000)));
-    assert!(session.at_end());
+    assert!(session.timeline().at_end());
     session
 }
 
@@ -279,12 +283,12 @@ fn in_quiet_time(inputs: &Value) -> Session {
 fn an_act_in_quiet_time_leaves_nothing_recorded_after_it() {
     let mut session = in_quiet_time(&json!([]));
     apply(&mut session, Command::Intervene(Input::request(N1, None)));
-    assert_eq!(session.end().time, Time(1_000_000));
+    assert_eq!(session.timeline().end().time, Time(1_000_000));
     apply(&mut session, Command::End);
-    let mut before = session.moment();
+    let mut before = session.timeline().moment();
     for _ in 0..4 {
         apply(&mut session, Command::StepForward);
-        let moment = session.moment();
+        let moment = session.timeline().moment();
         assert!(moment.time >= before.time, "time runs back from {before:?} to {moment:?}");
         before = moment;
     }
@@ -299,9 +303,11 @@ fn an_act_happens_when_it_is_done_whatever_silently_came_later() {
     ]);
     let mut session = in_quiet_time(&inputs);
     apply(&mut session, Command::Intervene(Input::Heal));
-    let row = session.events(0..session.event_count()).pop().expect("it happened");
+    let row = describe::events(session.timeline(), 0..session.timeline().event_count())
+        .pop()
+        .expect("it happened");
     assert_eq!(row.time, Time(1_000_000));
-    assert_eq!(session.moment().time, Time(1_000_000));
+    assert_eq!(session.timeline().moment().time, Time(1_000_000));
 }
 
 #[test]
@@ -310,7 +316,7 @@ fn an_act_before_one_that_still_waits_for_events_is_read_where_it_was_written() 
     let mut session = session("raft", &json!({ "inputs": [late] }));
     play_until(&mut session, Time(300_000));
     apply(&mut session, Command::Intervene(Input::Heal));
-    let written = session.scenario();
+    let written = saved::scenario(session.timeline());
     assert_eq!(Scenario::from_json(&written.to_json()), Ok(written));
 }
 
@@ -319,15 +325,18 @@ fn a_command_that_fails_leaves_everything_as_it_was() {
     let mut session = session("raft", &json!({}));
     play_until(&mut session, Time(1_000_000));
     apply(&mut session, Command::SeekTime(Time(500_000)));
-    let before = (session.scenario(), session.scene());
+    let before = (saved::scenario(session.timeline()), describe::scene(session.timeline()));
     for command in [
         Command::Intervene(Input::Crash { node: NodeId(9) }),
         Command::Intervene(Input::request(N1, Some(json!({ "word": 1 })))),
         Command::Branch(77),
     ] {
         assert!(session.apply(command).is_err());
-        assert_eq!((session.scenario(), session.scene()), before);
-        assert!(!session.pending());
+        assert_eq!(
+            (saved::scenario(session.timeline()), describe::scene(session.timeline())),
+            before
+        );
+        assert!(!session.timeline().pending());
     }
 }
 
@@ -335,11 +344,11 @@ fn a_command_that_fails_leaves_everything_as_it_was() {
 fn a_moment_between_nowhere_and_the_end_of_time_is_settled() {
     let mut session = session("raft", &json!({}));
     play_until(&mut session, Time(300_000));
-    let end = session.end();
+    let end = session.timeline().end();
     apply(&mut session, Command::Seek(Moment { events: u32::MAX, time: Time(u64::MAX) }));
-    assert_eq!(session.moment(), end);
+    assert_eq!(session.timeline().moment(), end);
     apply(&mut session, Command::SeekTime(Time(u64::MAX)));
-    assert_eq!(session.moment(), end);
+    assert_eq!(session.timeline().moment(), end);
 }
 
 /// With these rules, the own acceptor of the first proposer refuses each of its ballots at once.

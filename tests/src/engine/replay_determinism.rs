@@ -3,7 +3,8 @@
 use crate::parallel::for_each_on_all_cores;
 use crate::support::library_scenarios::{DEFAULT_END, sampled_scenarios, scenarios};
 use faultline_lab::{
-    Command, Condition, HeadlessRun, Input, Moment, NodeId, Scenario, Session, Time, link,
+    Command, Condition, HeadlessRun, Input, Moment, NodeId, Scenario, Session, Time, describe,
+    link, saved,
 };
 
 /// A session that has arrived.
@@ -20,14 +21,14 @@ fn apply(session: &mut Session, command: Command) {
 
 /// Plays on for so many microseconds.
 fn play_for(session: &mut Session, us: u64) {
-    let time = Time(session.moment().time.0 + us);
+    let time = Time(session.timeline().moment().time.0 + us);
     play_until(session, time);
 }
 
 fn play_until(session: &mut Session, time: Time) {
     session.apply(Command::Tempo(faultline_lab::Tempo::Fixed(10.0))).expect("a tempo");
     session.apply(Command::Play).expect("play");
-    while session.playing() && session.moment().time < time {
+    while session.playback().playing() && session.timeline().moment().time < time {
         session.tick(16.0);
     }
     apply(session, Command::Pause);
@@ -49,17 +50,17 @@ fn a_seek_shows_what_a_straight_run_shows() {
         play_until(&mut session, Time(1_500_000));
         let mut seen = Vec::new();
         apply(&mut session, Command::Seek(Moment::default()));
-        while !session.at_end() {
-            seen.push((session.moment(), session.scene()));
+        while !session.timeline().at_end() {
+            seen.push((session.timeline().moment(), describe::scene(session.timeline())));
             apply(&mut session, Command::StepForward);
         }
         for (moment, scene) in seen.iter().rev().step_by(7) {
             apply(&mut session, Command::Seek(*moment));
-            assert_eq!(session.scene(), *scene, "{id} at {moment:?}");
+            assert_eq!(describe::scene(session.timeline()), *scene, "{id} at {moment:?}");
         }
         for (moment, scene) in seen.iter().step_by(13) {
             apply(&mut session, Command::Seek(*moment));
-            assert_eq!(session.scene(), *scene, "{id} at {moment:?}");
+            assert_eq!(describe::scene(session.timeline()), *scene, "{id} at {moment:?}");
         }
     });
 }
@@ -69,21 +70,34 @@ fn a_branch_leaves_its_parent_as_it_was_and_undo_takes_it_away() {
     for (id, scenario) in sampled_scenarios() {
         let mut session = open(&scenario);
         play_until(&mut session, Time(1_000_000));
-        let end = session.end();
-        let before: Vec<_> = session.events(0..end.events);
-        let middle = session.events(0..end.events)[end.events as usize / 2].moment;
+        let end = session.timeline().end();
+        let before: Vec<_> = describe::events(session.timeline(), 0..end.events);
+        let middle =
+            describe::events(session.timeline(), 0..end.events)[end.events as usize / 2].moment;
         apply(&mut session, Command::Seek(middle));
         apply(&mut session, Command::Intervene(Input::Crash { node: NodeId(0) }));
-        assert_eq!(session.branches().len(), 2 + scenario.branches.len(), "{id}");
+        assert_eq!(
+            describe::branches(session.timeline()).len(),
+            2 + scenario.branches.len(),
+            "{id}"
+        );
         apply(&mut session, Command::StepForward);
         apply(&mut session, Command::Branch(0));
         apply(&mut session, Command::End);
-        assert_eq!(session.events(0..end.events), before, "{id}");
+        assert_eq!(describe::events(session.timeline(), 0..end.events), before, "{id}");
         apply(&mut session, Command::Undo);
-        assert_eq!(session.branches().len(), 1 + scenario.branches.len(), "{id}");
-        assert_eq!(session.moment(), middle, "{id}");
+        assert_eq!(
+            describe::branches(session.timeline()).len(),
+            1 + scenario.branches.len(),
+            "{id}"
+        );
+        assert_eq!(session.timeline().moment(), middle, "{id}");
         apply(&mut session, Command::Redo);
-        assert_eq!(session.branches().len(), 2 + scenario.branches.len(), "{id}");
+        assert_eq!(
+            describe::branches(session.timeline()).len(),
+            2 + scenario.branches.len(),
+            "{id}"
+        );
     }
 }
 
@@ -92,21 +106,25 @@ fn a_link_brings_back_the_same_run() {
     for (id, scenario) in sampled_scenarios() {
         let mut session = open(&scenario);
         play_until(&mut session, Time(800_000));
-        let events = session.events(0..session.end().events);
+        let events = describe::events(session.timeline(), 0..session.timeline().end().events);
         let middle = events[(events.len() / 2).min(10)].moment;
         apply(&mut session, Command::Intervene(Input::Crash { node: NodeId(1) }));
         apply(&mut session, Command::Seek(middle));
         apply(&mut session, Command::Intervene(Input::cut(&[vec![NodeId(0)]])));
         play_until(&mut session, Time(900_000));
-        let canonical = session.scenario();
+        let canonical = saved::scenario(session.timeline());
         let decoded = link::decode(&link::encode(&canonical)).expect("our own link");
         assert_eq!(decoded, canonical, "{id}");
         let again = open(&decoded);
-        assert_eq!(again.notice(), None, "{id}");
-        assert_eq!(again.moment(), session.moment(), "{id}");
-        assert_eq!(again.scenario(), canonical, "{id}");
-        let all = 0..session.event_count();
-        assert_eq!(again.events(all.clone()), session.events(all), "{id}");
+        assert_eq!(again.timeline().notice(), None, "{id}");
+        assert_eq!(again.timeline().moment(), session.timeline().moment(), "{id}");
+        assert_eq!(saved::scenario(again.timeline()), canonical, "{id}");
+        let all = 0..session.timeline().event_count();
+        assert_eq!(
+            describe::events(again.timeline(), all.clone()),
+            describe::events(session.timeline(), all),
+            "{id}"
+        );
     }
 }
 
@@ -114,13 +132,21 @@ fn a_link_brings_back_the_same_run() {
 fn every_node_can_crash_and_start_again_and_nothing_panics() {
     for (id, scenario) in sampled_scenarios() {
         let mut session = open(&scenario);
-        for node in (0..).map(NodeId).take(session.nodes()) {
+        for node in (0..).map(NodeId).take(session.timeline().nodes()) {
             play_for(&mut session, 90_000);
             apply(&mut session, Command::Intervene(Input::Crash { node }));
-            assert_eq!(session.scene().nodes[node.index()].condition, Condition::Down, "{id}");
+            assert_eq!(
+                describe::scene(session.timeline()).nodes[node.index()].condition,
+                Condition::Down,
+                "{id}"
+            );
             play_for(&mut session, 30_000);
             apply(&mut session, Command::Intervene(Input::Restart { node }));
-            assert_eq!(session.scene().nodes[node.index()].condition, Condition::Up, "{id}");
+            assert_eq!(
+                describe::scene(session.timeline()).nodes[node.index()].condition,
+                Condition::Up,
+                "{id}"
+            );
         }
         play_for(&mut session, 500_000);
     }

@@ -5,7 +5,7 @@ use crate::support::iterations::IS_FULL;
 use crate::support::random_commands::open;
 use faultline_kernel::{KeyedRng, NodeId, RngPurpose, Span, Time};
 use faultline_lab::chaos::chaos;
-use faultline_lab::{Command, Scenario, Scene, Session, protocols};
+use faultline_lab::{Command, Scenario, Scene, Session, describe, protocols};
 use faultline_sim::Workload;
 
 /// Many times the number of events between two snapshots.
@@ -16,12 +16,13 @@ const STRIDE: u32 = 47;
 
 /// Everything that can be seen at one moment.
 fn visible_state(session: &Session) -> (Scene, Vec<Vec<(String, String)>>) {
+    let timeline = session.timeline();
     let fields = |node: u32| {
-        let panel = session.node_panel(NodeId(node)).expect("it takes part");
+        let panel = describe::node_panel(timeline, NodeId(node)).expect("it takes part");
         panel.fields.into_iter().map(|row| (row.label, row.value)).collect()
     };
-    let nodes = u32::try_from(session.nodes()).expect("few nodes");
-    (session.scene(), (0..nodes).map(fields).collect())
+    let nodes = u32::try_from(timeline.nodes()).expect("few nodes");
+    (describe::scene(timeline), (0..nodes).map(fields).collect())
 }
 
 #[test]
@@ -37,13 +38,13 @@ fn a_seek_to_any_moment_of_a_long_run_shows_what_the_straight_run_showed() {
         for step in 0.. {
             session.apply(Command::StepForward).expect("a sound command");
             if step % STRIDE == 0 {
-                seen.push((session.moment(), visible_state(&session)));
+                seen.push((session.timeline().moment(), visible_state(&session)));
             }
-            if session.end().events >= EVENTS {
+            if session.timeline().end().events >= EVENTS {
                 break;
             }
         }
-        assert!(session.end().events >= EVENTS && seen.len() > 100, "{protocol}");
+        assert!(session.timeline().end().events >= EVENTS && seen.len() > 100, "{protocol}");
         let seeks = if IS_FULL { seen.len() } else { seen.len() / 4 };
         for number in 0..seeks as u64 {
             let mut rng = KeyedRng::new(9, RngPurpose::Chaos, &[number]);

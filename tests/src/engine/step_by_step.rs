@@ -4,7 +4,7 @@ use crate::support::random_commands::open;
 pub(super) use crate::support::random_commands::sandbox;
 use faultline_kernel::{KeyedRng, NodeId, RngPurpose, Span, Time};
 use faultline_lab::{
-    Command, Input, MessageState, Scenario, Session, link, log_export, playground,
+    Command, Input, MessageState, Scenario, Session, describe, link, log_export, playground, saved,
 };
 use faultline_sim::Workload;
 
@@ -18,28 +18,31 @@ pub(super) fn act(session: &mut Session, input: Input) {
 }
 
 pub(super) fn wait(session: &mut Session, ms: u64) {
-    apply(session, Command::RunTo(session.moment().time + Span::millis(ms)));
+    apply(session, Command::RunTo(session.timeline().moment().time + Span::millis(ms)));
 }
 
 pub(super) fn press(session: &mut Session, id: &str) {
     let mut buttons =
-        playground::narration_of(session).expect("it has a playground").buttons.into_iter();
+        playground::narration_of(session, None).expect("it has a playground").buttons.into_iter();
     act(session, buttons.find(|button| button.id == id).expect(id).input);
 }
 
 /// Checks that a link and a file give the same run.
 pub(super) fn assert_is_shared(session: &Session) {
-    let file = Scenario::from_json(&session.scenario().to_json());
-    for scenario in [link::decode(&session.fragment()), file] {
+    let file = Scenario::from_json(&saved::scenario(session.timeline()).to_json());
+    for scenario in [link::decode(&saved::fragment(session.timeline())), file] {
         let shared = open(&scenario.expect("it can be read"));
-        assert_eq!((log_export::csv(&shared), shared.notice()), (log_export::csv(session), None));
+        assert_eq!(
+            (log_export::csv(&shared), shared.timeline().notice()),
+            (log_export::csv(session), None)
+        );
         assert_eq!(playground::inboxes_of(&shared), playground::inboxes_of(session));
-        assert_eq!(shared.absent_nodes(), session.absent_nodes());
+        assert_eq!(shared.timeline().absent_nodes(), session.timeline().absent_nodes());
     }
 }
 
 fn switch(session: &mut Session) {
-    act(session, session.step_by_step_switch());
+    act(session, session.timeline().step_by_step_switch());
 }
 
 fn deliver(session: &mut Session, node: usize, label: &str) {
@@ -56,7 +59,11 @@ fn ten_moves_make_a_proposer_adopt_its_rivals_value_also_with_slow_disks() {
         scenario.network.disk_us = disk_us;
         let mut session = open(&scenario);
         wait(&mut session, 1_000);
-        assert_eq!(session.moment().events, 5, "the nodes start, and wait for a proposal");
+        assert_eq!(
+            session.timeline().moment().events,
+            5,
+            "the nodes start, and wait for a proposal"
+        );
         switch(&mut session);
         for (proposer, value) in [(1, "blue"), (2, "green")] {
             press(&mut session, value);
@@ -66,9 +73,9 @@ fn ten_moves_make_a_proposer_adopt_its_rivals_value_also_with_slow_disks() {
             }
             deliver(&mut session, 3, "Accept");
         }
-        let goals = playground::narration_of(&session).expect("it has a playground").goals;
+        let goals = playground::narration_of(&session, None).expect("it has a playground").goals;
         assert!(goals.iter().any(|goal| goal.id == "adopt" && goal.is_reached));
-        assert!(session.scenario().to_json().contains(r#""do":"step-by-step"}"#));
+        assert!(saved::scenario(session.timeline()).to_json().contains(r#""do":"step-by-step"}"#));
         assert_is_shared(&session);
     }
 }
@@ -91,7 +98,8 @@ fn two_proposers_that_shut_each_other_out_are_called_a_livelock() {
     let retry = playground::inboxes_of(&session).swap_remove(0).timers.swap_remove(0).fire;
     act(&mut session, retry);
     deliver(&mut session, 3, "Prepare");
-    let told = |session: &Session| playground::narration_of(session).and_then(|it| it.explanation);
+    let told =
+        |session: &Session| playground::narration_of(session, None).and_then(|it| it.explanation);
     assert!(told(&session).is_some_and(|it| !it.text.contains("livelock")));
     deliver(&mut session, 3, "Accept");
     let text = told(&session).expect("a move is explained").text;
@@ -104,24 +112,27 @@ fn timers_and_clients_wait_and_then_go_on_with_the_time_that_they_had_left() {
     let mut session = open(&Scenario { workload: Some(workload), ..sandbox("raft") });
     wait(&mut session, 105);
     switch(&mut session);
-    let remaining = |session: &Session| session.scene().nodes[1].countdowns[0].remaining;
-    let (moment, left) = (session.moment(), remaining(&session));
-    let messages = session.scene().messages;
+    let remaining =
+        |session: &Session| describe::scene(session.timeline()).nodes[1].countdowns[0].remaining;
+    let (moment, left) = (session.timeline().moment(), remaining(&session));
+    let messages = describe::scene(session.timeline()).messages;
     assert!(!messages.is_empty() && messages.iter().all(|it| it.fate == MessageState::Held));
     apply(&mut session, Command::Play);
     session.tick(100.0);
-    assert_eq!((session.moment(), session.playing()), (moment, false));
+    assert_eq!((session.timeline().moment(), session.playback().playing()), (moment, false));
     wait(&mut session, 60_000);
-    assert_eq!(session.moment().events, moment.events);
+    assert_eq!(session.timeline().moment().events, moment.events);
     switch(&mut session);
-    assert_eq!((session.is_step_by_step(), remaining(&session)), (false, left));
+    assert_eq!((session.timeline().is_step_by_step(), remaining(&session)), (false, left));
     let requests = log_export::csv(&session).matches(" asks ").count();
     wait(&mut session, 1_000);
     assert!(log_export::csv(&session).matches(" asks ").count() >= requests + 49);
-    assert_eq!(session.scene().nodes[0].role.id, "leader");
+    assert_eq!(describe::scene(session.timeline()).nodes[0].role.id, "leader");
     act(&mut session, Input::Crash { node: NodeId(0) });
     wait(&mut session, 2_000);
-    assert!(session.scene().nodes[1..].iter().any(|node| node.role.id == "leader"));
+    assert!(
+        describe::scene(session.timeline()).nodes[1..].iter().any(|node| node.role.id == "leader")
+    );
 }
 
 #[test]
@@ -131,7 +142,7 @@ fn a_timer_fires_when_it_is_clicked_and_a_crashed_node_receives_nothing() {
     switch(&mut session);
     let fire = playground::inboxes_of(&session)[1].timers[0].fire.clone();
     act(&mut session, fire);
-    assert_eq!(session.scene().nodes[1].role.id, "candidate");
+    assert_eq!(describe::scene(session.timeline()).nodes[1].role.id, "candidate");
     act(&mut session, Input::Crash { node: NodeId(2) });
     let inboxes = playground::inboxes_of(&session);
     let can_arrive = |node: usize| inboxes[node].messages.last().map(|it| it.deliver.is_some());
@@ -150,14 +161,16 @@ fn random_moves_in_every_protocol_are_undone_redone_and_shared() {
         switch(&mut session);
         for _ in 0..25 {
             let node = NodeId(rng.below_u32(2));
-            let mut moves = vec![session.step_by_step_switch(), Input::request(node, None)];
+            let mut moves =
+                vec![session.timeline().step_by_step_switch(), Input::request(node, None)];
             moves.extend([Input::Pause { node }, Input::Resume { node }]);
             for inbox in playground::inboxes_of(&session) {
                 moves.extend(inbox.timers.into_iter().map(|timer| timer.fire));
                 moves.extend(inbox.messages.into_iter().map(|it| it.deliver.unwrap_or(it.drop)));
             }
-            let state =
-                |session: &Session| (session.moment().events, playground::inboxes_of(session));
+            let state = |session: &Session| {
+                (session.timeline().moment().events, playground::inboxes_of(session))
+            };
             let before = state(&session);
             act(&mut session, moves.swap_remove(rng.below(moves.len() as u64) as usize));
             let after = state(&session);

@@ -5,7 +5,7 @@ use faultline_lab::explore::{
     questions,
 };
 use faultline_lab::{
-    Command, HeadlessRun, Input, MessageId, Scenario, Session, TaskState, protocols,
+    Command, HeadlessRun, Input, MessageId, Scenario, Session, TaskState, describe, protocols,
 };
 use faultline_sim::EventKind;
 use std::collections::BTreeSet;
@@ -52,18 +52,23 @@ fn solve_puzzle(found: &CounterExample) -> TaskState {
     let mut session = Session::open(puzzle).expect("it opens");
     let apply = |session: &mut Session, command| {
         session.apply(command).expect("the reader may do this");
-        while session.pending() {
+        while session.timeline().pending() {
             session.work(10_000);
         }
     };
     session.tell_story();
     apply(&mut session, Command::RunTo(found.puzzle.steps[0].at_us));
-    assert_eq!(session.task().map(|task| task.state), Some(TaskState::Open));
+    assert_eq!(session.story().task().map(|task| task.state), Some(TaskState::Open));
     let end = found.steps.last().expect("it has steps").at;
     let original = HeadlessRun::of(&found.scenario, end).expect("it plays");
     let (inputs, mut seen) = (&found.scenario.inputs, BTreeSet::new());
     for (place, scheduled) in inputs.iter().enumerate().skip(1) {
-        seen.extend(session.scene().messages.iter().map(|it| MessageId { copy: false, ..it.name }));
+        seen.extend(
+            describe::scene(session.timeline())
+                .messages
+                .iter()
+                .map(|it| MessageId { copy: false, ..it.name }),
+        );
         let same = |message| counterpart(message, &original, &seen);
         let input = match scheduled.input.clone() {
             // In such a puzzle all disks are slow from the start.
@@ -74,10 +79,10 @@ fn solve_puzzle(found: &CounterExample) -> TaskState {
         };
         apply(&mut session, Command::Intervene(input));
         let pause = inputs.get(place + 1).map_or(end, |next| next.at).since(scheduled.at);
-        let next = session.moment().time + pause;
+        let next = session.timeline().moment().time + pause;
         apply(&mut session, Command::RunTo(next));
     }
-    session.task().expect("the puzzle has a task").state
+    session.story().task().expect("the puzzle has a task").state
 }
 
 /// The reader acts at other times, so a message is recognised by its position on its link.

@@ -7,7 +7,8 @@ use crate::support::random_commands::random_session;
 use faultline_kernel::{KeyedRng, NodeId, Time};
 use faultline_lab::swarm::SwarmSession;
 use faultline_lab::{
-    Command, Error, Input, Scenario, ScenarioFile, Session, library, link, scenario,
+    Command, Error, Input, Scenario, ScenarioFile, Session, describe, library, link, saved,
+    scenario,
 };
 use serde_json::Value;
 use std::sync::OnceLock;
@@ -27,7 +28,7 @@ fn corpus() -> Vec<Scenario> {
 fn make_corpus() -> Vec<Scenario> {
     let library = scenarios().into_iter().map(|(_, scenario)| scenario);
     let walked = library.clone().zip(0..).map(|(scenario, seed)| random_session(&scenario, seed));
-    let walked = walked.map(|session| session.scenario()).collect::<Vec<_>>();
+    let walked = walked.map(|session| saved::scenario(session.timeline())).collect::<Vec<_>>();
     let swarms = swarms().into_iter().map(|(_, scenario)| scenario);
     library.chain(walked).chain(swarms).collect()
 }
@@ -50,7 +51,11 @@ fn open_and_play(scenario: Scenario) {
     let mut session = Session::open(scenario).expect("what is accepted can be opened");
     session.work(STEPS);
     exercise_session(&mut session);
-    assert!(session.heap_bytes() < 64 << 20, "{} bytes", session.heap_bytes());
+    assert!(
+        session.timeline().heap_bytes() < 64 << 20,
+        "{} bytes",
+        session.timeline().heap_bytes()
+    );
 }
 
 /// The same for a swarm; of a large one only the beginning.
@@ -106,11 +111,22 @@ fn exercise_session(session: &mut Session) {
         session.tick(16.0);
         session.work(STEPS);
     }
-    let end = session.event_count();
-    drop((session.scene(), session.story(), session.sentence()));
-    drop((session.events(end.saturating_sub(20)..end), session.properties(), session.branches()));
-    drop((session.node_panel(NodeId(0)), session.why(end.saturating_sub(1))));
-    let canonical = session.scenario();
+    let end = session.timeline().event_count();
+    drop((
+        describe::scene(session.timeline()),
+        session.story().view(),
+        describe::sentence(session),
+    ));
+    drop((
+        describe::events(session.timeline(), end.saturating_sub(20)..end),
+        describe::properties(session.timeline()),
+        describe::branches(session.timeline()),
+    ));
+    drop((
+        describe::node_panel(session.timeline(), NodeId(0)),
+        describe::why(session.timeline(), end.saturating_sub(1)),
+    ));
+    let canonical = saved::scenario(session.timeline());
     let again = Scenario::from_json(&canonical.to_json()).expect("what we write we read");
     assert_eq!(again, canonical);
 }

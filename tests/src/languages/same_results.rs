@@ -7,7 +7,7 @@ use crate::support::library_scenarios::sampled_scenarios;
 use crate::support::random_commands::{apply, open};
 use faultline_lab::course::{Course, Item, ready_courses};
 use faultline_lab::results::story_result;
-use faultline_lab::{Command, Scenario, Session, authoring, link, problem};
+use faultline_lab::{Command, Scenario, Session, authoring, link, problem, saved};
 use std::fmt::Debug;
 
 const TAGS: [&str; 2] = ["es", "zh-Hans"];
@@ -25,17 +25,17 @@ fn read(scenario: &Scenario) -> String {
     session.tell_story();
     let mut right = Vec::new();
     for step in &scenario.steps {
-        if step.at_us > session.moment().time {
+        if step.at_us > session.timeline().moment().time {
             apply(&mut session, Command::RunTo(step.at_us));
         }
-        let story = session.story().expect("it has steps");
+        let story = session.story().view().expect("it has steps");
         right.extend(
             story.steps.iter().filter_map(|it| Some(it.question.as_ref()?.outcome.as_ref()?.0)),
         );
     }
     format!(
         "{} {right:?} {:?}",
-        link::encode(&session.scenario()),
+        link::encode(&saved::scenario(session.timeline())),
         story_result::of_session(&session)
     )
 }

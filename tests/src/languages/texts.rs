@@ -8,7 +8,7 @@ use faultline_lab::film::{Film, FilmPart, FilmProgress};
 use faultline_lab::handout::Handout;
 use faultline_lab::results::story_result;
 use faultline_lab::words::{self, Language};
-use faultline_lab::{Span, Time, library_scenario, markup};
+use faultline_lab::{Span, Time, describe, library_scenario, markup};
 use faultline_languages::po::Entry;
 use faultline_languages::{CHINESE, Pack, SPANISH, compile, english, message_format, story};
 use std::collections::BTreeMap;
@@ -105,7 +105,7 @@ fn terms_that_are_easily_confused_keep_their_own_translations() {
 fn the_names_of_a_script_are_translated_together_or_not_at_all() {
     let names = |script| {
         let scenario = faultline_lab::script::play(script).into_scenario().expect("it plays");
-        in_language("es", || open(&scenario).node_names())
+        in_language("es", || describe::node_names(open(&scenario).timeline()))
     };
     assert_eq!(names("rpc client Shop, server Bank"), ["Tienda", "Banco"]);
     assert_eq!(names("rpc client Bakery, server Bank"), ["Bakery", "Bank"]);

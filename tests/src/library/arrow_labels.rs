@@ -8,7 +8,7 @@ use crate::support::random_commands::open;
 use crate::support::reading::at_step;
 use faultline_kernel::NodeId;
 use faultline_lab::picture::{Colour, Mark, Paint, Picture, Point, Rect, Shape, Subject};
-use faultline_lab::{Scenario, script};
+use faultline_lab::{Scenario, describe, script};
 
 /// A label that is further from an arrow cannot be taken for its words.
 const REACH: f32 = 120.0;
@@ -142,7 +142,7 @@ fn survey(stories: &[(String, Scenario)], stages: &[Point]) -> (usize, Vec<Strin
         session.tell_story();
         for (number, step) in (1..).zip(&scenario.steps) {
             go_to(&mut session, step.at_us);
-            let pictures = stages.iter().map(|size| session.picture(*size));
+            let pictures = stages.iter().map(|size| describe::picture(&session, *size));
             for picture in pictures.filter(|picture| !picture.has_lanes) {
                 let placed = |flaw| format!("{id}, step {number}, {} wide: {flaw}", picture.size.x);
                 all.extend(verdicts(&picture).into_iter().map(|flaw| flaw.map(placed)));
@@ -189,7 +189,7 @@ fn each_message_that_a_task_offers_has_a_label_at_its_own_arrow() {
     let scenario = script::play(text).into_scenario().unwrap();
     let session = at_step(&scenario, scenario.steps.len() - 1);
     for size in STAGES {
-        let picture = session.picture(size);
+        let picture = describe::picture(&session, size);
         let messages =
             || picture.marks.iter().filter(|it| matches!(it.subject, Subject::Message(_)));
         assert_eq!(

@@ -33,7 +33,7 @@ fn two_leaders() -> Session {
 
 fn noted(session: &Session) -> Progress {
     let mut progress = Progress::default();
-    progress.note_goal(session, "two-leaders");
+    progress.note_goal(session, None, "two-leaders");
     progress
 }
 
@@ -76,7 +76,7 @@ fn only_a_goal_that_is_reached_from_the_playgrounds_start_is_noted() {
     assert!(!Progress::default().note_opened(&course().items()[0]));
     let mut story = open(&library_scenario("raft", "leader-cut-off").expect("it is there"));
     go_to(&mut story, Time(700_000));
-    let goals = playground::narration_of(&story).expect("Raft has a playground").goals;
+    let goals = playground::narration_of(&story, None).expect("Raft has a playground").goals;
     assert!(goals.iter().any(|goal| goal.id == "two-leaders" && goal.is_reached));
     assert!(noted(&story).is_empty());
 }

@@ -8,9 +8,9 @@ use crate::support::library_scenarios::scenarios;
 use crate::support::random_commands::{apply, open, random_input, sandbox};
 use faultline_kernel::{KeyedRng, NodeId, RngPurpose};
 use faultline_lab::picture::animation::{Animator, SPEED_MAX, Whereabouts, whereabouts};
-use faultline_lab::picture::{Picture, Point, Subject, partition};
+use faultline_lab::picture::{Figures, Picture, Point, Subject, partition};
 use faultline_lab::playground::{self, Follower};
-use faultline_lab::{Command, Input, Scenario, Session, protocols};
+use faultline_lab::{Command, DisplayState, Input, Scenario, Session, describe, protocols};
 
 const FRAME_SECONDS: f32 = 0.06;
 /// How many frames follow each action, and how many the animator may need to come to rest.
@@ -22,6 +22,7 @@ const WIDE_AND_NARROW: [Point; 2] = [STAGES[0], Point::new(390.0, 480.0)];
 /// A reader who looks at every frame.
 struct Viewer {
     session: Session,
+    display: DisplayState,
     follower: Follower,
     animator: Animator,
     /// The last picture, and where the pieces were in its frame.
@@ -42,8 +43,9 @@ fn votes_at(picture: &Picture) -> Vec<NodeId> {
 impl Viewer {
     fn new(session: Session, stage: Point) -> Self {
         let mut viewer = Self {
-            still: session.picture(stage),
+            still: describe::picture(&session, stage),
             session,
+            display: DisplayState::default(),
             follower: Follower::default(),
             animator: Animator::default(),
             seen: Vec::new(),
@@ -56,10 +58,11 @@ impl Viewer {
 
     /// Looks at the next frame, and returns the picture before it.
     fn look(&mut self) -> Picture {
-        if !self.session.has_story() {
-            self.follower.follow(&mut self.session);
+        if !self.session.story().is_told() {
+            self.follower.follow(&mut self.session, &mut self.display);
         }
-        let picture = self.session.picture(self.still.size);
+        let picture =
+            describe::picture_with(&self.session, &self.display, Figures::ALL, self.still.size);
         let before = std::mem::replace(&mut self.still, picture);
         self.animate();
         before
@@ -90,15 +93,16 @@ impl Viewer {
 
     /// Plays on. After an intervention, the nodes have to stay.
     fn watch(&mut self, cause: Option<&Input>) {
-        let command = if self.session.has_story() { Command::Continue } else { Command::Play };
+        let command =
+            if self.session.story().is_told() { Command::Continue } else { Command::Play };
         apply(&mut self.session, command);
         self.look();
         for _ in 0..FRAMES {
-            let first = self.session.moment().events;
+            let first = self.session.timeline().moment().events;
             self.session.tick(f64::from(FRAME_SECONDS) * 1e3);
             let before = self.look();
             // At a step, a story can reveal what it has hidden so far.
-            if !self.session.playing() {
+            if !self.session.playback().playing() {
                 return;
             }
             cause.inspect(|cause| self.check_nodes(&before, cause));
@@ -137,10 +141,13 @@ impl Viewer {
     fn check_votes(&mut self, before: &Picture, first_event: u32) {
         let [before, now] = [before, &self.still].map(votes_at);
         let count = |all: &[NodeId], node| all.iter().filter(|it| **it == node).count();
-        let events = self.session.moment().events;
+        let events = self.session.timeline().moment().events;
         for &node in now.iter().filter(|node| count(&now, **node) > count(&before, **node)) {
-            let is_revealed = self.session.has_story() && count(&before, node) == 0;
-            let rows = self.session.events(if is_revealed { 0 } else { first_event }..events);
+            let is_revealed = self.session.story().is_told() && count(&before, node) == 0;
+            let rows = describe::events(
+                self.session.timeline(),
+                if is_revealed { 0 } else { first_event }..events,
+            );
             let arrivals =
                 rows.iter().filter(|row| row.node == Some(node) && row.text.contains(" receives "));
             if arrivals.count() < count(&now, node) - count(&before, node) {
@@ -164,7 +171,8 @@ fn watch(name: &str, scenario: &Scenario, stage: Point, seed: u64) -> (Vec<Strin
     }
     let mut viewer = Viewer::new(session, stage);
     viewer.watch(None);
-    let buttons = playground::narration_of(&viewer.session).filter(|_| !viewer.session.has_story());
+    let buttons = playground::narration_of(&viewer.session, None)
+        .filter(|_| !viewer.session.story().is_told());
     if let Some(button) = buttons.and_then(|it| it.buttons.into_iter().next()) {
         apply(&mut viewer.session, Command::Intervene(button.input.clone()));
         (0..3).for_each(|_| viewer.watch(Some(&button.input)));

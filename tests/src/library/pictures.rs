@@ -5,7 +5,7 @@ use crate::support::library_scenarios::scenarios;
 use crate::support::random_commands::{apply, open};
 use faultline_kernel::{NodeId, Time};
 use faultline_lab::picture::{Colour, Mark, Paint, Picture, Point, Rect, Shape, Subject};
-use faultline_lab::{Command, Pointer, Scenario, Session, words};
+use faultline_lab::{Command, DisplayState, Pointer, Scenario, Session, describe, words};
 
 const LAPTOP: Point = Point::new(900.0, 520.0);
 pub(super) const STAGES: [Point; 3] = [LAPTOP, Point::new(660.0, 400.0), Point::new(390.0, 480.0)];
@@ -222,7 +222,8 @@ fn without_story(scenario: &Scenario) -> Session {
 }
 
 pub(super) fn go_to(session: &mut Session, time: Time) {
-    let command = if time <= session.end().time { Command::SeekTime } else { Command::RunTo };
+    let command =
+        if time <= session.timeline().end().time { Command::SeekTime } else { Command::RunTo };
     apply(session, command(time));
 }
 
@@ -243,16 +244,19 @@ fn flaws_of_story(id: &str, scenario: &Scenario) -> Vec<String> {
     let has_own_picture = words::ids().any(|id| id.starts_with(&prefix));
     let (mut session, mut all) = (open(scenario), Vec::new());
     session.tell_story();
-    let focuses: Vec<&str> = session.focuses().iter().map(|it| it.0).collect();
+    let focuses: Vec<&str> = describe::focuses(session.timeline()).iter().map(|it| it.0).collect();
     assert!(focuses.first().is_none_or(|usual| usual.is_empty()), "{id}: {focuses:?}");
-    assert!(session.focus().is_empty() || focuses.contains(&session.focus()), "{id}: {focuses:?}");
+    assert!(
+        session.story().focus().is_empty() || focuses.contains(&session.story().focus()),
+        "{id}: {focuses:?}"
+    );
     let places = |picture: &Picture| outlines(picture).iter().map(|it| it.1).collect::<Vec<_>>();
-    let mut first_pictures = STAGES.map(|size| session.picture(size));
+    let mut first_pictures = STAGES.map(|size| describe::picture(&session, size));
     for (time, step) in stops(scenario) {
         go_to(&mut session, time);
-        assert_eq!(session.moment().time, time, "{id}");
+        assert_eq!(session.timeline().moment().time, time, "{id}");
         for (size, first) in STAGES.iter().zip(&mut first_pictures) {
-            let picture = session.picture(*size);
+            let picture = describe::picture(&session, *size);
             // The nodes move only to their sides.
             if first.sides != picture.sides {
                 first.clone_from(&picture);
@@ -273,6 +277,13 @@ fn flaws_of_story(id: &str, scenario: &Scenario) -> Vec<String> {
     all
 }
 
+/// What is displayed to a reader who pauses at this moment: a playground points at its subtitle.
+pub(crate) fn pointing(session: &Session) -> DisplayState {
+    let mut display = DisplayState::default();
+    faultline_lab::playground::point_at_narration(session, &mut display);
+    display
+}
+
 #[test]
 fn the_picture_of_every_step_can_be_read_in_three_sizes() {
     let stories = scenarios();
@@ -289,7 +300,7 @@ pub(super) fn picture_at(protocol: &str, story: &str, time_us: u64) -> Picture {
     let scenario = faultline_lab::library_scenario(protocol, story).expect("it is there");
     let mut session = without_story(&scenario);
     go_to(&mut session, Time(time_us));
-    session.picture(LAPTOP)
+    describe::picture(&session, LAPTOP)
 }
 
 #[test]
@@ -348,7 +359,7 @@ mod contents {
         go_to(&mut session, time);
         let is_client = |it| matches!(it, Subject::Client(_));
         assert!(!texts(&picture_at("pbft", "prepared-survives", time.0), is_client).is_empty());
-        let picture = session.picture(LAPTOP);
+        let picture = describe::picture(&session, LAPTOP);
         assert_eq!(texts(&picture, |it| is_client(it) || it == Subject::Pointer), [""; 0]);
         let is_outline = |it: (Subject, &Shape)| {
             matches!(it, (Subject::Pointer, Shape::Box(_, _, Paint { stroke: Some(_), .. })))

@@ -6,7 +6,7 @@ use crate::support::in_language::{LONGER, in_language};
 use crate::support::library_scenarios::sampled_scenarios;
 use crate::support::random_commands::open;
 use faultline_lab::picture::{Picture, Subject};
-use faultline_lab::{Pointer, Scenario, words};
+use faultline_lab::{Pointer, Scenario, describe, words};
 
 /// Words of a step that are not there, and targets that are not there.
 fn pointer_flaws(picture: &Picture, pointer: &Pointer) -> Vec<String> {
@@ -29,7 +29,7 @@ fn flaws_of_story(id: &str, scenario: &Scenario) -> Vec<String> {
     for (number, step) in scenario.steps.iter().enumerate() {
         go_to(&mut session, step.at_us);
         for size in STAGES {
-            let picture = session.picture(size);
+            let picture = describe::picture(&session, size);
             let mut flaws =
                 [text_flaws(&picture), shape_flaws(&picture), struck_texts(&picture)].concat();
             flaws

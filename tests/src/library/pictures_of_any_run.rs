@@ -8,7 +8,7 @@ use faultline_kernel::Time;
 use faultline_lab::chaos::ExtremeRun;
 use faultline_lab::picture::Figures;
 use faultline_lab::picture::{Point, Shape};
-use faultline_lab::{Input, Scenario, Session, protocols};
+use faultline_lab::{DisplayState, Input, Scenario, Session, describe, protocols, saved};
 use std::collections::BTreeSet;
 
 const STAGES: [Point; 2] = [Point::new(900.0, 520.0), Point::new(280.0, 200.0)];
@@ -24,7 +24,7 @@ fn is_finite(shape: &Shape) -> bool {
 
 /// The run as a story about its last node, whose subject no fault changes.
 fn with_fixed_subject(scenario: &Scenario) -> Option<Session> {
-    let last = format!("n{}", Session::open(scenario.clone()).ok()?.nodes());
+    let last = format!("n{}", Session::open(scenario.clone()).ok()?.timeline().nodes());
     let mut written = serde_json::to_value(scenario).expect("a scenario is JSON");
     written["subject"] = serde_json::json!([last]);
     written["steps"] = serde_json::json!([{ "at_us": 0, "text": "It begins." }]);
@@ -36,7 +36,9 @@ fn with_fixed_subject(scenario: &Scenario) -> Option<Session> {
 
 fn check(id: &str, mut session: Session, times_ms: &[u64]) {
     check_focus(id, &mut session, times_ms);
-    for (focus, _) in session.focuses().into_iter().filter(|it| !it.0.is_empty()) {
+    for (focus, _) in
+        describe::focuses(session.timeline()).into_iter().filter(|it| !it.0.is_empty())
+    {
         session.set_focus(focus);
         go_to(&mut session, Time::ZERO);
         check_focus(&format!("{id}, focus {focus}"), &mut session, times_ms);
@@ -44,34 +46,40 @@ fn check(id: &str, mut session: Session, times_ms: &[u64]) {
 }
 
 fn check_focus(id: &str, session: &mut Session, times_ms: &[u64]) {
-    let names = session.node_names();
+    let names = describe::node_names(session.timeline());
     assert_eq!(names.iter().collect::<BTreeSet<_>>().len(), names.len(), "{id}: {names:?}");
     let sizes = in_turn(&STAGES, id.len());
-    let mut earlier = Vec::from_iter(sizes.iter().map(|size| session.picture(*size)));
-    let mut absent = session.absent_nodes();
-    let first_subject = session.subject();
-    let mut cuts = session.scenario().inputs;
+    let mut earlier = Vec::from_iter(sizes.iter().map(|size| describe::picture(session, *size)));
+    let mut absent = session.timeline().absent_nodes();
+    let first_subject = describe::subject(session, &DisplayState::default());
+    let mut cuts = saved::scenario(session.timeline()).inputs;
     cuts.retain(|it| matches!(it.input, Input::Cut { .. }));
     for time in times_ms {
         // Interleaved sides keep their new places even if they have healed by now.
-        let period = session.moment().time..=Time(time * 1_000);
+        let period = session.timeline().moment().time..=Time(time * 1_000);
         let was_cut = cuts.iter().any(|cut| period.contains(&cut.at));
         go_to(session, Time(time * 1_000));
-        assert!(!session.has_story() || session.subject() == first_subject, "{id}");
-        let absent_before = std::mem::replace(&mut absent, session.absent_nodes());
+        assert!(
+            !session.story().is_told()
+                || describe::subject(session, &DisplayState::default()) == first_subject,
+            "{id}"
+        );
+        let absent_before = std::mem::replace(&mut absent, session.timeline().absent_nodes());
         for (size, earlier) in sizes.iter().zip(&mut earlier) {
-            let (picture, id) = (session.picture(*size), format!("{id}, {time} ms, {size:?}"));
+            let (picture, id) =
+                (describe::picture(session, *size), format!("{id}, {time} ms, {size:?}"));
             let first = outlines(earlier);
             assert_eq!(first.len() + absent_before.len(), names.len(), "{id}: a node is missing");
             let places = outlines(&picture);
             assert_eq!(places.len() + absent.len(), names.len(), "{id}: a node is missing");
             let stays = places.iter().zip(first).all(|(now, first)| now.1 == first.1);
             let is_regrouped = was_cut || picture.sides != earlier.sides || absent != absent_before;
-            assert!(stays || is_regrouped || !session.has_story(), "{id}: a node moves");
+            assert!(stays || is_regrouped || !session.story().is_told(), "{id}: a node moves");
             earlier.clone_from(&picture);
             let mut shapes = picture.marks.iter().flat_map(|mark| &mark.shapes);
             assert_eq!(shapes.find(|shape| !is_finite(shape)), None, "{id}");
-            let table = session.figure_table(Figures::ALL).concat();
+            let table =
+                describe::figure_table(session, &DisplayState::default(), Figures::ALL).concat();
             let all = table.iter().chain(&picture.left_out).map(String::as_str);
             let mut all = all.chain(texts(&picture, |_| true));
             assert_eq!(all.find(|text| text.contains("-picture-")), None, "{id}");

@@ -4,13 +4,13 @@ use super::pictures;
 use super::tours::STAGE;
 use crate::support::reading::at_step;
 use faultline_lab::picture::{Colour, Shape};
-use faultline_lab::script;
+use faultline_lab::{describe, script};
 
 /// The texts in the picture after these lines, which semicolons separate.
 fn shown(lines: &str) -> String {
     let text = lines.replace("; ", "\n") + "\n> Look.";
     let scenario = script::play(&text).into_scenario().unwrap();
-    let picture = at_step(&scenario, 0).picture(STAGE);
+    let picture = describe::picture(&at_step(&scenario, 0), STAGE);
     pictures::texts(&picture, |_| true).join(" ").replace('\u{a0}', " ")
 }
 
@@ -49,7 +49,7 @@ fn an_arrow_and_a_later_event_of_its_receiver_are_joined_to_a_path() {
              point at the link from n1 to n2\npoint at the words \"{stamp}\" in n2 in the figure"
         );
         let scenario = script::play(&text).into_scenario().unwrap();
-        let marks = at_step(&scenario, 0).picture(STAGE).marks;
+        let marks = describe::picture(&at_step(&scenario, 0), STAGE).marks;
         let band = |shape| match shape {
             Shape::Path(points, paint) if paint.stroke?.0 == Colour::Glow => Some(points),
             _ => None,

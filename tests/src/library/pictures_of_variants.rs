@@ -7,7 +7,7 @@ use crate::support::library_scenarios::sampled_scenarios;
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
 use faultline_lab::picture::{Picture, Subject};
-use faultline_lab::{Scenario, Session};
+use faultline_lab::{DisplayState, Scenario, Session, describe};
 use serde_json::{Value, json};
 
 /// The keys of a story that are about its telling.
@@ -47,7 +47,10 @@ fn exchange(value: &mut Value, [one, other]: &[String; 2]) {
 
 /// The story's main node, and the one that is like it and matters least to the story.
 fn alike_pair(told: &Session) -> Option<[NodeId; 2]> {
-    let (subject, nodes) = (told.subject().nodes, told.scene().nodes);
+    let (subject, nodes) = (
+        describe::subject(told, &DisplayState::default()).nodes,
+        describe::scene(told.timeline()).nodes,
+    );
     let main = &nodes[subject.first().map_or(0, |node| node.index())];
     let alike = nodes.iter().filter(|node| node.group == main.group && node.id != main.id);
     let rank = |node: &NodeId| subject.iter().position(|it| it == node).unwrap_or(usize::MAX);
@@ -77,7 +80,8 @@ pub(crate) fn variants(id: &str, story: &Scenario) -> Vec<Variant> {
         }
         variant(format!("{one} and {other} exchanged"), &written, None)
     });
-    let victim = pair.map_or_else(|| told.scene().nodes[0].id, |[_, other]| other);
+    let victim =
+        pair.map_or_else(|| describe::scene(told.timeline()).nodes[0].id, |[_, other]| other);
     let mut inputs = untold["inputs"].as_array().cloned().unwrap_or_default();
     // As when a reader intervenes, nothing else goes wrong afterwards.
     let at_us = times[0].0.saturating_sub(1);
@@ -108,16 +112,17 @@ fn flaws_of(variant: &Variant) -> Vec<String> {
     let (mut session, mut all) = (open(&variant.scenario), Vec::new());
     for time in variant.times {
         go_to(&mut session, time);
-        let required = session.subject().required;
+        let required = describe::subject(&session, &DisplayState::default()).required;
         let is_down = |node: &NodeId| {
-            session.scene().nodes[node.index()].condition != faultline_lab::Condition::Up
+            describe::scene(session.timeline()).nodes[node.index()].condition
+                != faultline_lab::Condition::Up
         };
         if let Some(node) = variant.crashed.filter(|node| !required.contains(node) && is_down(node))
         {
             all.push(format!("{} at {time}: {node} is not in the subject", variant.name));
         }
         for size in STAGES {
-            let picture = session.picture(size);
+            let picture = describe::picture(&session, size);
             let hidden = required.iter().filter(|node| !is_shown(&picture, **node));
             let hidden = hidden.map(|node| format!("{node} is not shown")).collect();
             let flaws = [text_flaws(&picture), shape_flaws(&picture), hidden].concat();

@@ -5,7 +5,7 @@ use crate::support::library_scenarios::{DEFAULT_END, sampled_scenarios, scenario
 use crate::support::random_commands::open;
 use faultline_kernel::{Knob, ProtocolInfo, RoleShape, Time, Value};
 use faultline_lab::chaos::chaos;
-use faultline_lab::{Command, HeadlessRun, Scenario, library, protocols, words};
+use faultline_lab::{Command, HeadlessRun, Scenario, describe, library, protocols, words};
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
@@ -177,9 +177,10 @@ fn everything_that_a_message_carries_has_words() {
         let mut seen = BTreeSet::new();
         for _ in 0..400 {
             session.apply(Command::StepForward).expect("a sound command");
-            let messages = session.scene().messages;
+            let messages = describe::scene(session.timeline()).messages;
             for message in messages.iter().filter(|message| seen.insert(message.name)) {
-                let fields = session.message_panel(&message.name).map(|panel| panel.fields);
+                let fields = describe::message_panel(session.timeline(), &message.name)
+                    .map(|panel| panel.fields);
                 for field in fields.into_iter().flatten() {
                     assert!(labels.contains(&field.label), "{id}: no words for {}", field.label);
                 }

@@ -4,7 +4,7 @@ use crate::support::random_commands::open;
 use faultline_lab::random_question::{FoundRun, RandomQuestion};
 use faultline_lab::settings::Setting;
 use faultline_lab::violation_search::SearchState;
-use faultline_lab::{Scenario, link};
+use faultline_lab::{Scenario, describe, link};
 
 #[test]
 fn a_search_that_is_stopped_while_it_shortens_a_run_still_reports_that_run() {
@@ -23,7 +23,8 @@ fn a_search_that_is_stopped_while_it_shortens_a_run_still_reports_that_run() {
     assert_eq!(question.other_settings(Some(&found)), []);
 
     let shared = open(&link::decode(&link::encode(&found.scenario)).expect("it fits a link"));
-    let property = shared.properties().into_iter().find(|row| row.name == found.property);
+    let property =
+        describe::properties(shared.timeline()).into_iter().find(|row| row.name == found.property);
     let violation = property.and_then(|row| row.broken).expect("it opens at the violation");
     assert_eq!(found.steps.last(), Some(&(violation.moment.time, violation.text)));
     assert!(question.is_about(&open(&five)) && !question.is_about(&open(&plain)));

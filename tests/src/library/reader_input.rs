@@ -2,7 +2,7 @@
 
 use super::stories_in_motion::story;
 use crate::support::random_commands::open;
-use faultline_lab::{NodeId, Scenario, link, protocols, request_form};
+use faultline_lab::{NodeId, Scenario, describe, link, protocols, request_form, saved};
 
 #[test]
 fn a_link_with_an_impossible_size_has_a_nearest_one_in_its_own_protocol() {
@@ -22,14 +22,14 @@ fn a_link_with_an_impossible_size_has_a_nearest_one_in_its_own_protocol() {
 #[cfg(not(feature = "selection"))]
 fn an_old_link_says_whether_its_run_is_still_the_same() {
     let session = story("raft", "first-leader&t=200000");
-    let saved = Scenario { version: 1, ..session.scenario_for_link() };
+    let saved = Scenario { version: 1, ..saved::scenario_for_link(session.timeline()) };
     for (check, verdict) in [
         (saved.check.clone(), "its run is the same"),
         (Some("0".repeat(16)), "its run is different"),
         (None, "may not be the one that was saved"),
     ] {
         let opened = open(&Scenario { check, ..saved.clone() });
-        let said = opened.notice().expect("it is old");
+        let said = opened.timeline().notice().expect("it is old");
         assert!(said.contains("our simulation “Raft”") && said.contains(verdict), "{said}");
     }
 }
@@ -38,7 +38,8 @@ fn an_old_link_says_whether_its_run_is_still_the_same() {
 #[cfg(not(feature = "selection"))]
 fn a_run_is_played_only_until_a_role_that_a_node_can_take_on() {
     let session = story("paxos", "none");
-    let is_offered = |text: &str| session.stop_conditions().iter().any(|it| it.0 == text);
+    let is_offered =
+        |text: &str| describe::stop_conditions(session.timeline()).iter().any(|it| it.0 == text);
     assert!(is_offered("one node is proposing"));
     assert!(!is_offered("one node is node") && !is_offered("one node is acceptor"));
 }

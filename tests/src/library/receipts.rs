@@ -8,7 +8,7 @@ use crate::support::random_commands::open;
 use faultline_kernel::{Span, Time};
 use faultline_lab::course::{Course, Grade, Gradebook, Item, Progress, Receipt, Solution};
 use faultline_lab::results::story_result;
-use faultline_lab::{Command, Input, Scenario, Session, StoryPhase, Tempo};
+use faultline_lab::{Command, Input, Scenario, Session, StoryPhase, Tempo, saved};
 use serde_json::{Value, json};
 
 pub(super) fn course_of(scenario: &Scenario) -> Course {
@@ -55,7 +55,8 @@ pub(super) fn claiming(course: &Course, solution: &Value) -> Value {
 
 /// The interventions and the moment of a session, as a solution.
 pub(super) fn claim(session: &Session) -> Value {
-    let run: Value = serde_json::from_str(&session.scenario_for_link().to_json()).expect("JSON");
+    let run: Value = serde_json::from_str(&saved::scenario_for_link(session.timeline()).to_json())
+        .expect("JSON");
     let inputs = run["branches"][0]["inputs"].as_array().expect("the reader has intervened");
     let own: Vec<&Value> = inputs.iter().filter(|it| it.get("after_steps").is_some()).collect();
     json!({ "inputs": own, "moment": run["moment"] })
@@ -72,12 +73,12 @@ pub(super) fn read_to_the_end(scenario: &Scenario, answer: usize) -> Session {
 
 pub(super) fn read_on(session: &mut Session, answer: usize) {
     loop {
-        match session.story().expect("it is told").state {
+        match session.story().view().expect("it is told").state {
             StoryPhase::Asks => apply(session, Command::Answer(answer)),
             StoryPhase::Continues => apply(session, Command::Continue),
             StoryPhase::Ended | StoryPhase::Left(_) => return,
         }
-        while session.playing() {
+        while session.playback().playing() {
             session.tick(100.0);
             session.work(100_000);
         }
@@ -86,7 +87,8 @@ pub(super) fn read_on(session: &mut Session, answer: usize) {
 
 /// Leaves the story twice and comes back: once by undo, once by stepping back before a branch.
 fn make_detours(session: &mut Session) {
-    let (start, idle) = (session.moment(), Command::Intervene(Input::Hold { on: false }));
+    let (start, idle) =
+        (session.timeline().moment(), Command::Intervene(Input::Hold { on: false }));
     for way_back in [Command::Undo, Command::ReturnToStory] {
         apply(session, idle.clone());
         play(session, Span::millis(40));
@@ -159,7 +161,8 @@ fn a_story_with_a_task_keeps_its_key_and_its_points_in_the_link_of_a_reader() {
         let mut session = open(&Scenario { open_us: Some(Time::ZERO), ..scenario });
         session.tell_story();
         apply(&mut session, Command::Intervene(Input::Hold { on: false }));
-        let link = faultline_lab::link::decode(&session.fragment()).expect("it is sound");
+        let link =
+            faultline_lab::link::decode(&saved::fragment(session.timeline())).expect("it is sound");
         assert_eq!(Item::story_or_own(link.clone()).as_ref(), Ok(&item), "{id}");
         let result = story_result::of_session(&open(&link)).expect("it has a story");
         assert_eq!((&result.key, result.max()), (&id, item.points()));

@@ -8,9 +8,13 @@ use crate::support::library_scenarios::scenarios;
 use crate::support::random_commands;
 use crate::support::random_commands::{open, settle};
 use faultline_kernel::{KeyedRng, NodeId, RngPurpose, Span, Value};
-use faultline_lab::picture::{Colour, Explanation, Paint, Picture, Point, Rect, Shape, Subject};
+use faultline_lab::picture::{
+    Colour, Explanation, Figures, Paint, Picture, Point, Rect, Shape, Subject,
+};
 use faultline_lab::playground::{self, SentenceRow};
-use faultline_lab::{Command, Input, Session, library_scenario, protocols, why};
+use faultline_lab::{
+    Command, DisplayState, Input, Session, describe, library_scenario, protocols, why,
+};
 
 /// The stages of a desktop, a frame of 700 pixels and a phone.
 const STAGES: [Point; 3] =
@@ -24,8 +28,10 @@ fn pick<T: Clone>(rng: &mut KeyedRng, all: &[T]) -> T {
 }
 
 fn random_input(session: &Session, rng: &mut KeyedRng) -> Input {
-    let mut nodes: Vec<NodeId> = session.scene().nodes.iter().map(|node| node.id).collect();
-    let absent = session.absent_nodes();
+    let timeline = session.timeline();
+    let mut nodes: Vec<NodeId> =
+        describe::scene(timeline).nodes.iter().map(|node| node.id).collect();
+    let absent = timeline.absent_nodes();
     nodes.retain(|node| !absent.contains(node));
     let waiting = playground::inboxes_of(session).into_iter().flat_map(|inbox| inbox.messages);
     let deliveries: Vec<Input> = waiting.filter_map(|message| message.deliver).collect();
@@ -37,10 +43,11 @@ fn random_input(session: &Session, rng: &mut KeyedRng) -> Input {
         4 => Input::Heal,
         5 => Input::CutLink { from: node, to: pick(rng, &nodes), both: true },
         6 => Input::Loss { ppm: 200_000 },
-        7 => session.step_by_step_switch(),
+        7 => timeline.step_by_step_switch(),
         _ if !deliveries.is_empty() => pick(rng, &deliveries),
         _ => {
-            pick(rng, &playground::narration_of(session).expect("it is a playground").buttons).input
+            pick(rng, &playground::narration_of(session, None).expect("it is a playground").buttons)
+                .input
         }
     }
 }
@@ -97,7 +104,8 @@ fn missing_state(session: &Session, picture: &Picture, explanation: &Explanation
         }
     }
     for &(node, index) in &explanation.entries {
-        let (text, shown) = (highlighted(picture, node), &session.scene().nodes[node.index()]);
+        let (text, shown) =
+            (highlighted(picture, node), &describe::scene(session.timeline()).nodes[node.index()]);
         let mut cells = (shown.strip_before + 1..).zip(&shown.strip);
         let entry = cells.find(|(at, _)| *at == index).map(|(_, cell)| cell.text.as_str());
         if text.is_empty() || entry.is_some_and(|it| it.contains('=') && !text.contains(it)) {
@@ -133,8 +141,14 @@ fn misplaced(picture: &Picture) -> Vec<String> {
     flaws
 }
 
-fn flaws(session: &Session, sentence: &SentenceRow, size: Point) -> Vec<String> {
-    let (picture, explanation) = (session.picture(size), sentence.explanation());
+fn flaws(
+    session: &Session,
+    display: &DisplayState,
+    sentence: &SentenceRow,
+    size: Point,
+) -> Vec<String> {
+    let (picture, explanation) =
+        (describe::picture_with(session, display, Figures::ALL, size), sentence.explanation());
     let diagram = why::sequence_diagram(session, &explanation, Point::new(size.x, 260.0));
     let mut missing = missing_state(session, &picture, &explanation);
     let events = explanation.events.iter().filter(|event| !diagram.events.contains(event));
@@ -161,26 +175,32 @@ fn flaws(session: &Session, sentence: &SentenceRow, size: Point) -> Vec<String> 
 }
 
 fn flaws_of_session(protocol: &str, seed: u64) -> Vec<String> {
+    let mut display = DisplayState::default();
     let start = random_commands::sandbox(protocol);
     let (mut session, mut all) = (open(&start), Vec::new());
     session.set_focus("");
     let mut rng = KeyedRng::new(seed, RngPurpose::Crash, &[]);
     for _ in 0..INTERVENTIONS {
-        if !session.is_step_by_step() {
-            let until =
-                session.moment().time + Span::millis(pick(&mut rng, &[3, 14, 45, 120, 400]));
+        if !session.timeline().is_step_by_step() {
+            let until = session.timeline().moment().time
+                + Span::millis(pick(&mut rng, &[3, 14, 45, 120, 400]));
             go_to(&mut session, until);
         }
-        let narration = playground::point_at_narration(&mut session).expect("it is a playground");
+        let narration =
+            playground::point_at_narration(&session, &mut display).expect("it is a playground");
         let sentence = narration.explanation.expect("every moment is explained");
         for size in STAGES {
             let place = format!(
                 "{protocol} {seed} at {}, {}, {}",
-                session.moment().time,
+                session.timeline().moment().time,
                 size.x,
                 sentence.id
             );
-            all.extend(flaws(&session, &sentence, size).iter().map(|it| format!("{place}: {it}")));
+            all.extend(
+                flaws(&session, &display, &sentence, size)
+                    .iter()
+                    .map(|it| format!("{place}: {it}")),
+            );
         }
         // Some inputs are refused, such as the restart of a node that is running.
         while session.apply(Command::Intervene(random_input(&session, &mut rng))).is_err() {}
@@ -210,8 +230,11 @@ fn all_that_a_step_names_is_drawn_and_stressed() {
         session.tell_story();
         for (number, step) in scenario.steps.iter().enumerate() {
             go_to(&mut session, step.at_us);
-            let Some(explanation) = session.explanation() else { continue };
-            let picture = session.picture(STAGES[0]);
+            let Some(explanation) = describe::explanation(&session, &DisplayState::default())
+            else {
+                continue;
+            };
+            let picture = describe::picture(&session, STAGES[0]);
             let mut own = missing_state(&session, &picture, &explanation);
             own.extend(picture.left_out.iter().filter(|text| text.starts_with('→')).cloned());
             own.iter_mut().for_each(|flaw| flaw.push_str(" has no mark"));
@@ -243,11 +266,12 @@ fn an_adopted_value_is_credited_to_an_acceptor_whose_report_has_arrived() {
     ];
     for input in inputs {
         session.apply(Command::Intervene(input)).expect("it is possible");
-        let until = session.moment().time + Span::millis(90);
+        let until = session.timeline().moment().time + Span::millis(90);
         go_to(&mut session, until);
     }
-    let line =
-        playground::journal_of(&session).into_iter().find(|it| it.reason.contains("reported that"));
+    let line = playground::journal_of(&session, &DisplayState::default())
+        .into_iter()
+        .find(|it| it.reason.contains("reported that"));
     let reason = line.expect("the rival adopts the value").reason;
     assert!(!reason.contains("Acceptor 1"), "{reason}");
 }

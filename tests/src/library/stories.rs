@@ -64,12 +64,20 @@ fn the_page_of_a_concept_rests_at_a_step_that_points_and_its_story_asks_again() 
         let mut session = Session::open(scenario).expect(id);
         session.tell_story();
         while session.work(u32::MAX) {}
-        assert_eq!((session.moment().time, session.opening_command()), (at, None), "{id}");
+        assert_eq!(
+            (session.timeline().moment().time, session.story().opening_command()),
+            (at, None),
+            "{id}"
+        );
         session.apply(Command::ReadAgain).expect(id);
         for (place, step) in steps.iter().enumerate().take(step + 1) {
             session.apply(Command::GoToStep(place)).expect(id);
             while session.work(u32::MAX) {}
-            assert_eq!(session.waits_for_answer(), step.question.is_some(), "{id}: step {place}");
+            assert_eq!(
+                session.story().waits_for_answer(),
+                step.question.is_some(),
+                "{id}: step {place}"
+            );
         }
     }
 }
@@ -125,12 +133,12 @@ fn follow_run(name: &str, scenario: Scenario) -> StoryView {
     session.tell_story();
     while session.work(100_000) {}
     session.apply(Command::Tempo(Tempo::Fixed(4.0))).expect("there is such a speed");
-    follow(name, session.story(), |command| {
+    follow(name, session.story().view(), |command| {
         session.apply(command).expect("it goes on");
-        while session.playing() {
+        while session.playback().playing() {
             session.tick(100.0);
         }
-        session.story()
+        session.story().view()
     })
 }
 

@@ -3,7 +3,9 @@
 use crate::support::random_commands::{apply, open};
 use faultline_lab::drawing::Theme;
 use faultline_lab::film::{Film, FilmPart, FilmProgress};
-use faultline_lab::{Command, Session, StoryPhase, Tempo, Time, link};
+use faultline_lab::{
+    Command, DisplayState, Session, StoryPhase, Tempo, Time, describe, link, saved,
+};
 
 /// A story of the library that is told.
 pub(super) fn story(protocol: &str, rest_of_link: &str) -> Session {
@@ -20,14 +22,14 @@ fn a_fixed_speed_is_not_slowed_down() {
     apply(&mut session, Command::Tempo(Tempo::Fixed(0.25)));
     apply(&mut session, Command::Continue);
     session.tick(125.0);
-    assert_eq!(session.moment().time, Time(87_250));
+    assert_eq!(session.timeline().moment().time, Time(87_250));
 }
 
 #[test]
 #[cfg(not(feature = "selection"))]
 fn a_film_has_only_the_texts_of_its_author() {
     let session = story("raft", "figure-8-lost&t=56000");
-    let scenario = session.scenario_at_moment();
+    let scenario = saved::scenario_at_moment(session.timeline());
     let mut film = Film::begin(&scenario, FilmPart::FromHere, Theme::Light).expect("it opens");
     let next = scenario.steps.iter().find(|step| step.at_us.0 > 56_000).expect("it goes on");
     let (opening, mut captioned) = (&faultline_lab::markup::plain(&next.text)[..16], 0);
@@ -48,11 +50,14 @@ fn a_film_has_only_the_texts_of_its_author() {
 #[cfg(not(feature = "selection"))]
 fn the_status_line_of_a_step_is_not_about_a_disk_that_is_not_drawn() {
     let mut session = story("commit", "blocked");
-    let first = session.story().expect("it is told").moments[0];
+    let first = session.story().view().expect("it is told").moments[0];
     apply(&mut session, Command::RunTo(first));
     let is_about_disk = |row: faultline_lab::EventRow| row.text.contains("finished writing");
-    assert!(session.sentence().is_some_and(is_about_disk), "hosts still get the last event");
-    assert!(!session.status_line().is_some_and(is_about_disk));
+    assert!(
+        describe::sentence(&session).is_some_and(is_about_disk),
+        "hosts still get the last event"
+    );
+    assert!(!describe::status_line(&session, &DisplayState::default()).is_some_and(is_about_disk));
 }
 
 #[test]
@@ -62,8 +67,8 @@ fn a_question_that_a_seek_has_passed_is_asked_when_the_run_comes_back() {
         let mut session = story("raft", "first-leader");
         apply(&mut session, Command::RunTo(Time(800_000)));
         apply(&mut session, back);
-        assert_eq!(session.story().map(|story| story.state), Some(StoryPhase::Asks));
-        assert_eq!(session.story_end(), Some(Time(439_800)));
+        assert_eq!(session.story().view().map(|story| story.state), Some(StoryPhase::Asks));
+        assert_eq!(session.story().end(), Some(Time(439_800)));
     }
 }
 
@@ -72,7 +77,7 @@ fn a_question_that_a_seek_has_passed_is_asked_when_the_run_comes_back() {
 fn the_first_picture_is_the_same_whether_or_not_it_plays() {
     use super::pictures::{STAGES, texts};
     let mut session = story("raft", "first-leader");
-    let paused = session.picture(STAGES[0]);
+    let paused = describe::picture(&session, STAGES[0]);
     apply(&mut session, Command::Play);
-    assert_eq!(texts(&session.picture(STAGES[0]), |_| true), texts(&paused, |_| true));
+    assert_eq!(texts(&describe::picture(&session, STAGES[0]), |_| true), texts(&paused, |_| true));
 }

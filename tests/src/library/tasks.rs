@@ -5,7 +5,9 @@ use crate::parallel::on_all_cores;
 use crate::support::library_scenarios::scenarios;
 use crate::support::random_commands::{open, settle};
 use faultline_kernel::{Span, Time};
-use faultline_lab::{Command, Scenario, ScheduledInput, Session, TaskState, TaskView, Tempo};
+use faultline_lab::{
+    Command, Scenario, ScheduledInput, Session, TaskState, TaskView, Tempo, describe, saved,
+};
 use serde::Deserialize;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -33,7 +35,10 @@ pub(super) fn apply(session: &mut Session, command: Command) {
 }
 
 fn task(session: &Session) -> TaskView {
-    session.task().unwrap_or_else(|| panic!("“{}” sets no task now", session.title()))
+    session
+        .story()
+        .task()
+        .unwrap_or_else(|| panic!("“{}” sets no task now", session.timeline().title()))
 }
 
 /// The story, read up to its exercise, at the moment at which that starts.
@@ -52,10 +57,11 @@ pub(super) fn at_task(scenario: &Scenario) -> Session {
 
 /// Lets the run play for so long, or until it stops by itself.
 pub(super) fn play(session: &mut Session, length: Span) {
-    let until = session.moment().time + length;
+    let until = session.timeline().moment().time + length;
     apply(session, Command::Play);
-    while session.playing() && session.moment().time < until {
-        let left = u32::try_from(until.since(session.moment().time).0).unwrap_or(u32::MAX);
+    while session.playback().playing() && session.timeline().moment().time < until {
+        let left =
+            u32::try_from(until.since(session.timeline().moment().time).0).unwrap_or(u32::MAX);
         session.tick(f64::from(left) / 1_000.0);
         settle(session);
     }
@@ -71,10 +77,12 @@ pub(super) fn attempt(session: &mut Session, interventions: &[Value]) {
         let mut written = written.clone();
         written["at_us"] = json!(0);
         if let Some(wanted) = written.get_mut("message") {
-            let mut in_flight = session.scene().messages.into_iter().map(|it| json!(it.name));
+            let mut in_flight =
+                describe::scene(session.timeline()).messages.into_iter().map(|it| json!(it.name));
             let is_it = |it: &Value| ["from", "to"].iter().all(|key| it[key] == wanted[key]);
             let found = in_flight.rfind(is_it);
-            *wanted = found.unwrap_or_else(|| panic!("{}: no {wanted}", session.title()));
+            *wanted =
+                found.unwrap_or_else(|| panic!("{}: no {wanted}", session.timeline().title()));
         }
         let input: ScheduledInput<Value> = serde_json::from_value(written).expect("it is an input");
         apply(session, Command::Intervene(input.input));
@@ -90,12 +98,13 @@ fn outcome(scenario: &Scenario, interventions: &[Value]) -> (TaskView, Time) {
     let mut session = at_task(scenario);
     attempt(&mut session, interventions);
     if task(&session).state == TaskState::Done {
-        let mut shared = Session::open(session.scenario_for_link()).expect("the link is sound");
+        let mut shared =
+            Session::open(saved::scenario_for_link(session.timeline())).expect("the link is sound");
         shared.tell_story();
         settle(&mut shared);
         assert_eq!(task(&shared), task(&session), "the link shows the solution");
     }
-    (task(&session), session.moment().time)
+    (task(&session), session.timeline().moment().time)
 }
 
 /// The same story, in which any intervention is allowed.

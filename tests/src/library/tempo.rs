@@ -6,9 +6,9 @@ use crate::support::iterations::print_result;
 use crate::support::random_commands::{apply, open, sandbox};
 use faultline_kernel::{NodeId, Span};
 use faultline_lab::picture::animation::{Animator, Whereabouts, whereabouts};
-use faultline_lab::picture::{Picture, Subject};
+use faultline_lab::picture::{Figures, Picture, Subject};
 use faultline_lab::playground::{self, Follower};
-use faultline_lab::{Command, Input, Session};
+use faultline_lab::{Command, DisplayState, Input, Session, describe};
 
 const FRAME_SECONDS: f32 = 1.0 / 60.0;
 /// A piece that has gone so many pixels has clearly moved.
@@ -16,13 +16,13 @@ const CLEAR_MOTION: f32 = 8.0;
 
 fn playground(protocol: &str) -> Session {
     let mut session = open(&sandbox(protocol));
-    let idle = session.moment().time + Span::millis(100);
+    let idle = session.timeline().moment().time + Span::millis(100);
     go_to(&mut session, idle);
     session
 }
 
 fn first_button(session: &Session) -> Input {
-    playground::narration_of(session).unwrap().buttons.remove(0).input
+    playground::narration_of(session, None).unwrap().buttons.remove(0).input
 }
 
 /// The seconds from an action to the first frame that shows what is wanted.
@@ -31,15 +31,22 @@ fn seconds_until(
     action: Input,
     mut is_shown: impl FnMut(&Session, &Picture) -> bool,
 ) -> f32 {
+    let mut display = DisplayState::default();
     let (mut follower, mut animator) = (Follower::default(), Animator::default());
-    follower.follow(&mut session);
-    drop(animator.frame(session.picture(STAGES[0]), 0.0));
+    follower.follow(&mut session, &mut display);
+    drop(animator.frame(describe::picture_with(&session, &display, Figures::ALL, STAGES[0]), 0.0));
     apply(&mut session, Command::Intervene(action));
     apply(&mut session, Command::Play);
     let frames = (1..=3_600_u16).find(|_| {
-        follower.follow(&mut session);
+        follower.follow(&mut session, &mut display);
         session.tick(f64::from(FRAME_SECONDS) * 1e3);
-        is_shown(&session, &animator.frame(session.picture(STAGES[0]), FRAME_SECONDS))
+        is_shown(
+            &session,
+            &animator.frame(
+                describe::picture_with(&session, &display, Figures::ALL, STAGES[0]),
+                FRAME_SECONDS,
+            ),
+        )
     });
     f32::from(frames.expect("it happens within a minute")) * FRAME_SECONDS
 }
@@ -76,7 +83,7 @@ fn an_action_moves_something_at_once() {
     ] {
         let mut session = playground("raft");
         apply(&mut session, Command::Intervene(fault));
-        let later = session.moment().time + Span::millis(70);
+        let later = session.timeline().moment().time + Span::millis(70);
         go_to(&mut session, later);
         assert_within(&format!("motion after {name}"), seconds_until_motion(session, repair), 0.2);
     }
@@ -95,7 +102,7 @@ fn a_write_is_soon_answered() {
 #[test]
 fn a_crashed_leader_is_soon_replaced() {
     let has_leader = |session: &Session, _: &Picture| {
-        session.scene().nodes[1..].iter().any(|node| node.role.id == "leader")
+        describe::scene(session.timeline()).nodes[1..].iter().any(|node| node.role.id == "leader")
     };
     let seconds = seconds_until(playground("raft"), Input::Crash { node: NodeId(0) }, has_leader);
     assert_within("an election", seconds, 9.0);

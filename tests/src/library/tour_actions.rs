@@ -7,7 +7,7 @@ use crate::support::reading::{at_step, intervene, state, watch};
 use faultline_lab::authoring::input_kind;
 use faultline_lab::moves::{self, Reaction};
 use faultline_lab::picture::{Point, Subject};
-use faultline_lab::{Command, Input, Scenario, Session, TaskState, open_task, script};
+use faultline_lab::{Command, Input, Scenario, Session, TaskState, describe, open_task, script};
 
 const PHONE: Point = Point::new(390.0, 420.0);
 const RANDOM_ATTEMPTS: u64 = if cfg!(feature = "full") { 60 } else { 2 };
@@ -42,15 +42,19 @@ fn at_task(scenario: &Scenario) -> Session {
 
 /// What the nodes and the messages offer, as far as the task allows it.
 fn offered(session: &Session) -> Vec<Input> {
-    let (scene, mut inputs) = (session.scene(), vec![Input::Heal]);
+    let timeline = session.timeline();
+    let (scene, mut inputs) = (describe::scene(timeline), vec![Input::Heal]);
     for node in scene.nodes.iter().map(|node| node.id) {
-        let mut actions = session.node_panel(node).unwrap().actions;
+        let mut actions = describe::node_panel(timeline, node).unwrap().actions;
         open_task::narrow_actions(session, node, &mut actions);
         inputs.extend(actions.into_iter().map(|it| it.input).chain([Input::cut(&[vec![node]])]));
     }
-    let panels = scene.messages.iter().filter_map(|message| session.message_panel(&message.name));
+    let panels = scene
+        .messages
+        .iter()
+        .filter_map(|message| describe::message_panel(timeline, &message.name));
     inputs.extend(panels.flat_map(|panel| panel.actions).map(|action| action.input));
-    let using = session.task().unwrap().using;
+    let using = session.story().task().unwrap().using;
     inputs.retain(|input| using.iter().any(|kind| Some(kind.as_str()) == input_kind(input)));
     inputs
 }
@@ -63,7 +67,10 @@ fn is_drawn(session: &Session, gesture: &Input) -> bool {
         return true;
     };
     [STAGE, PHONE].into_iter().all(|size| {
-        session.picture(size).marks.iter().any(|mark| mark.subject == Subject::Message(*message))
+        describe::picture(session, size)
+            .marks
+            .iter()
+            .any(|mark| mark.subject == Subject::Message(*message))
     })
 }
 
@@ -137,7 +144,7 @@ fn a_reader_can_solve_each_task_in_every_way_that_its_script_has() {
         let mut ways = plan.solutions.len();
         for solution in plan.solutions {
             for (at, input) in solution {
-                if session.moment().time < at {
+                if session.timeline().moment().time < at {
                     session.apply(Command::RunTo(at)).unwrap();
                     settle(&mut session);
                 }
@@ -197,7 +204,9 @@ fn the_feedback_on_each_failure_names_the_move() {
     for (name, scenario) in tours().into_iter().flat_map(tasks) {
         println!("\n{name}");
         let mut session = at_task(&scenario);
-        let values = open_task::slider(&session)
+        let values = session
+            .story()
+            .slider()
             .into_iter()
             .flat_map(|it| (it.min..=it.max).step_by(1 + (it.max - it.min) as usize / 10));
         let moves = offered(&session).into_iter().rev().map(Ok).chain(values.map(Err));
@@ -206,7 +215,7 @@ fn the_feedback_on_each_failure_names_the_move() {
                 Ok(input) => intervene(&mut session, input),
                 Err(value) => open_task::slide(&mut session, value).unwrap(),
             }
-            let (state, task) = (watch(&mut session), session.task().unwrap());
+            let (state, task) = (watch(&mut session), session.story().task().unwrap());
             let text = &task.explanation;
             if state == TaskState::Done {
                 println!(

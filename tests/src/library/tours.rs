@@ -6,7 +6,7 @@ use crate::support::in_language::in_language;
 use crate::support::reading::at_step;
 use faultline_lab::picture::{Point, Shape};
 use faultline_lab::problem::Kind;
-use faultline_lab::{Command, HeadlessRun, NodeId, Scenario, Session, script, words};
+use faultline_lab::{Command, HeadlessRun, NodeId, Scenario, Session, describe, script, words};
 use faultline_languages::english;
 use serde::Deserialize;
 use serde_json::Value;
@@ -208,7 +208,7 @@ fn guessing_by_position_or_always_saying_no_does_not_pay() {
 #[test]
 fn translations_call_the_nodes_as_their_pictures_do() {
     for scenario in tours().iter().flat_map(|tour| scripts(tour)) {
-        let names = || Session::open(scenario.clone()).unwrap().node_names();
+        let names = || describe::node_names(Session::open(scenario.clone()).unwrap().timeline());
         let given = (0..).map_while(|index| scenario.staging.name(NodeId(index)));
         for name in given.filter(|name| name.starts_with(char::is_uppercase)) {
             for language in ["es", "zh-Hans"] {
@@ -250,8 +250,8 @@ fn no_term_appears_in_a_text_or_a_picture_before_its_caption() {
                 }
                 session.apply(Command::RunTo(step.at_us)).unwrap();
                 while session.work(10_000) {}
-                assert_eq!(session.moment().time, step.at_us);
-                let picture = session.picture(STAGE);
+                assert_eq!(session.timeline().moment().time, step.at_us);
+                let picture = describe::picture(&session, STAGE);
                 for shape in picture.marks.iter().flat_map(|mark| &mark.shapes) {
                     if let Shape::Text(_, text, ..) = shape
                         && stems(text).any(|stem| !known.contains(&stem))
@@ -271,7 +271,8 @@ fn a_recap_continues_the_last_picture() {
         let scripts = scripts(&tour);
         let [last, recap] = scripts.last_chunk().unwrap();
         assert_eq!((&last.config, &last.inputs), (&recap.config, &recap.inputs), "{tour}");
-        let [last, recap] = [last, recap].map(|it| at_step(it, it.steps.len() - 1).picture(STAGE));
+        let [last, recap] =
+            [last, recap].map(|it| describe::picture(&at_step(it, it.steps.len() - 1), STAGE));
         assert_eq!(outlines(&last), outlines(&recap), "{tour}");
         assert_eq!(pictures::texts(&last, |_| true), pictures::texts(&recap, |_| true), "{tour}");
     }
@@ -280,7 +281,7 @@ fn a_recap_continues_the_last_picture() {
 /// The texts in the picture at the end of a script.
 fn last_texts(text: &str, stage: Point) -> Vec<String> {
     let scenario = script::play(text).into_scenario().unwrap();
-    let picture = at_step(&scenario, scenario.steps.len() - 1).picture(stage);
+    let picture = describe::picture(&at_step(&scenario, scenario.steps.len() - 1), stage);
     pictures::texts(&picture, |_| true).into_iter().map(str::to_owned).collect()
 }
 

@@ -2,8 +2,8 @@
 
 use crate::support::library_scenarios::scenarios;
 use faultline_kernel::{NodeId, Protocol, Time};
-use faultline_lab::picture::{Point, Subject};
-use faultline_lab::{Command, Input, Scenario, Session};
+use faultline_lab::picture::{Figures, Point, Subject};
+use faultline_lab::{Command, DisplayState, Input, Scenario, Session, describe};
 use faultline_sim::Party;
 
 use super::pictures::go_to;
@@ -16,12 +16,13 @@ fn every_protocol_has_the_graph_and_up_to_five_more_views_that_are_named_for_no_
         assert_eq!(P::VIEWS.first(), Some(&"graph"), "{id}");
         assert!(P::VIEWS.len() <= 6, "{id} has the views {:?}", P::VIEWS);
         let session = open(&Scenario::plain(id, 1).expect("it needs nothing else"));
-        let mut named: Vec<&str> = session.focuses().into_iter().map(|(view, _)| view).collect();
+        let mut named: Vec<&str> =
+            describe::focuses(session.timeline()).into_iter().map(|(view, _)| view).collect();
         let mut declared = [&[""], &P::VIEWS[1..]].concat();
         named.sort_unstable();
         declared.sort_unstable();
         assert_eq!(named, declared, "{id}: each view needs its text `picture-focus-ID`");
-        for (view, name) in session.focuses() {
+        for (view, name) in describe::focuses(session.timeline()) {
             let mut words = view.split('-').chain(name.split(' '));
             assert!(words.all(|word| NodeId::parse(word).is_none()), "{id}: {view}, {name}");
         }
@@ -33,7 +34,7 @@ fn every_protocol_has_the_graph_and_up_to_five_more_views_that_are_named_for_no_
 fn no_story_of_the_library_has_a_former_focus() {
     for (id, story) in scenarios() {
         let view = if story.staging.focus() == "graph" { "" } else { story.staging.focus() };
-        assert_eq!(open(&story).focus(), view, "{id}");
+        assert_eq!(open(&story).story().focus(), view, "{id}");
     }
 }
 
@@ -47,8 +48,9 @@ fn timeline_of_eight() -> Session {
     session
 }
 
-fn has_lane(session: &Session, node: NodeId) -> bool {
-    let marks = session.picture(Point::new(900.0, 520.0)).marks;
+fn has_lane(session: &Session, display: &DisplayState, node: NodeId) -> bool {
+    let marks =
+        describe::picture_with(session, display, Figures::ALL, Point::new(900.0, 520.0)).marks;
     marks.iter().any(|mark| mark.subject == Subject::InFigure(node))
 }
 
@@ -56,16 +58,17 @@ fn has_lane(session: &Session, node: NodeId) -> bool {
 #[cfg(not(feature = "selection"))]
 fn a_node_that_the_reader_selects_crashes_or_cuts_off_comes_into_the_picture() {
     let mut session = timeline_of_eight();
+    let mut display = DisplayState::default();
     let [selected, crashed, cut_off] = [5, 6, 7].map(NodeId);
-    assert!([selected, crashed, cut_off].iter().all(|node| !has_lane(&session, *node)));
-    session.select(Some(selected));
+    assert!([selected, crashed, cut_off].iter().all(|node| !has_lane(&session, &display, *node)));
+    display.selected = Some(selected);
     apply(&mut session, Command::Intervene(Input::Crash { node: crashed }));
     let groups = vec![vec![Party::Node(cut_off)]];
     apply(&mut session, Command::Intervene(Input::Cut { groups }));
-    assert_eq!(session.subject().required, [selected, cut_off, crashed]);
-    assert!([selected, crashed, cut_off].iter().all(|node| has_lane(&session, *node)));
-    session.select(None);
-    assert!(!has_lane(&session, selected));
+    assert_eq!(describe::subject(&session, &display).required, [selected, cut_off, crashed]);
+    assert!([selected, crashed, cut_off].iter().all(|node| has_lane(&session, &display, *node)));
+    display.selected = None;
+    assert!(!has_lane(&session, &display, selected));
 }
 
 #[test]
@@ -75,12 +78,13 @@ fn the_subject_of_a_milestone_begins_with_the_request_that_caused_it() {
     let (asked, neighbour) = (NodeId(6), NodeId(7));
     apply(&mut session, Command::Intervene(Input::request(asked, None)));
     go_to(&mut session, Time(90_000));
-    let subject = session.subject();
+    let subject = describe::subject(&session, &DisplayState::default());
     assert_eq!(subject.nodes, [asked, neighbour]);
     let event = subject.event.expect("the reply has come");
     assert_eq!(event.caused_since, Time(10_000));
     assert!(event.time > event.caused_since);
-    assert!(has_lane(&session, asked) && has_lane(&session, neighbour));
+    let display = DisplayState::default();
+    assert!(has_lane(&session, &display, asked) && has_lane(&session, &display, neighbour));
 }
 
 #[test]

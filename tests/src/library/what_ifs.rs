@@ -3,10 +3,11 @@
 use super::tours::{STAGE, scripts, tours};
 use crate::support::random_commands::{open, settle};
 use crate::support::reading::{at_step, intervene, state};
-use faultline_lab::captions::{ReaderState, Telling, what_if_start};
+use faultline_lab::captions::{ReaderState, Telling};
 use faultline_lab::playground::{self, Tone};
 use faultline_lab::{
-    Command, Condition, Input, NodeId, Scenario, Session, TaskState, Tempo, Time, link, script,
+    Command, Condition, Input, NodeId, Scenario, Session, TaskState, Tempo, Time, describe, link,
+    saved, script,
 };
 use faultline_sim::{MessageScope, Override, ScheduledInput};
 use serde_json::{Value, json};
@@ -22,7 +23,7 @@ fn apply(session: &mut Session, command: Command) {
 }
 
 fn play_on(session: &mut Session) {
-    apply(session, Command::RunTo(Time(session.moment().time.0 + 200_000)));
+    apply(session, Command::RunTo(Time(session.timeline().moment().time.0 + 200_000)));
 }
 
 fn telling(session: &Session) -> Telling {
@@ -33,24 +34,33 @@ fn telling(session: &Session) -> Telling {
 fn turn(session: &mut Session) -> bool {
     let is_used = session.turn_page(true).unwrap();
     settle(session);
-    is_used && (!session.playing() || turn(session))
+    is_used && (!session.playback().playing() || turn(session))
 }
 
 fn change_and_return(session: &mut Session, name: &str) {
-    let seen =
-        |it: &Session| (it.moment(), telling(it), it.results_revision(), it.branches().len());
-    let (before, picture) = (seen(session), session.picture(STAGE));
+    let seen = |it: &Session| {
+        (
+            it.timeline().moment(),
+            telling(it),
+            it.story().results_revision(),
+            describe::branches(it.timeline()).len(),
+        )
+    };
+    let (before, picture) = (seen(session), describe::picture(session, STAGE));
     for input in [Input::Crash { node: N1 }, Input::Loss { ppm: 100_000 }] {
         intervene(session, input);
         play_on(session);
     }
     assert_eq!(telling(session).state, ReaderState::Changed, "{name}");
-    assert_eq!(what_if_start(session), Some(before.0.events), "{name}");
-    assert!(session.moment().time.0 >= before.0.time.0 + 400_000, "{name} does not play on");
-    assert_eq!(session.scene().nodes[0].condition, Condition::Down, "{name}");
+    assert_eq!(session.story().what_if_start(), Some(before.0.events), "{name}");
+    assert!(
+        session.timeline().moment().time.0 >= before.0.time.0 + 400_000,
+        "{name} does not play on"
+    );
+    assert_eq!(describe::scene(session.timeline()).nodes[0].condition, Condition::Down, "{name}");
     assert!(turn(session), "{name}");
     assert_eq!(seen(session), before, "{name}");
-    assert!(session.picture(STAGE) == picture, "{name} has another picture");
+    assert!(describe::picture(session, STAGE) == picture, "{name} has another picture");
 }
 
 #[test]
@@ -68,7 +78,7 @@ fn every_step_of_every_tour_can_be_changed_and_returned_to() {
                 }
                 if now.state == ReaderState::Asks {
                     apply(&mut session, Command::Answer(0));
-                    assert!(!session.playing() || turn(&mut session));
+                    assert!(!session.playback().playing() || turn(&mut session));
                 } else if !turn(&mut session) {
                     break;
                 }
@@ -91,14 +101,19 @@ fn the_link_to_a_what_if_is_short_and_opens_with_or_without_its_tour() {
             let mut session = at_step(&story, step);
             intervene(&mut session, Input::Crash { node: N1 });
             play_on(&mut session);
-            let (sent, name) = (session.scenario_for_link(), format!("{tour}, script {index}"));
+            let (sent, name) =
+                (saved::scenario_for_link(session.timeline()), format!("{tour}, script {index}"));
             let short = link::of_what_if(&sent, &tour, index).expect(&name);
             assert_eq!(link::tour_of_what_if(&short), Some((tour.clone(), index)));
             let alone = link::decode(&short).expect(&name);
             for run in [link::as_what_if(&alone, &story).expect(&name), alone.clone()] {
                 let opened = open(&run);
-                assert_eq!((opened.moment(), opened.notice()), (session.moment(), None), "{name}");
-                assert_eq!(opened.scenario_for_link().check, sent.check, "{name}");
+                assert_eq!(
+                    (opened.timeline().moment(), opened.timeline().notice()),
+                    (session.timeline().moment(), None),
+                    "{name}"
+                );
+                assert_eq!(saved::scenario_for_link(opened.timeline()).check, sent.check, "{name}");
             }
             assert_eq!(link::as_what_if(&alone, &Scenario { seed: 99_999, ..story }), None);
             lengths.push(short.len());
@@ -116,8 +131,9 @@ fn a_what_if_of_a_tour_shows_hidden_parts_and_outlasts_a_look_at_its_past() {
     let mut scenario = script::play(text).into_scenario().unwrap();
     scenario.staging.is_in_tour = true;
     let mut session = at_step(&scenario, 1);
-    let has_log =
-        |it: &Session| super::pictures::texts(&it.picture(STAGE), |_| true).contains(&"x=1");
+    let has_log = |it: &Session| {
+        super::pictures::texts(&describe::picture(it, STAGE), |_| true).contains(&"x=1")
+    };
     let before = telling(&session);
     assert!(!has_log(&session));
     intervene(&mut session, Input::Crash { node: N2 });
@@ -132,14 +148,18 @@ fn a_what_if_of_a_tour_shows_hidden_parts_and_outlasts_a_look_at_its_past() {
 fn a_message_that_a_script_holds_back_does_not_slow_a_what_if_down() {
     let text = "raft 3\nn1 times out\nwrite x=1 at n1\n  AppendEntries is late\n> It waits.";
     let mut session = at_step(&script::play(text).into_scenario().unwrap(), 0);
-    let left_at = session.moment().time;
+    let left_at = session.timeline().moment().time;
     intervene(&mut session, Input::Crash { node: N1 });
     apply(&mut session, Command::Tempo(Tempo::Adaptive));
     apply(&mut session, Command::Play);
     for _ in 0..200 {
         session.tick(16.0);
     }
-    assert!(session.moment().time.since(left_at).0 > 100_000, "{:?}", session.moment());
+    assert!(
+        session.timeline().moment().time.since(left_at).0 > 100_000,
+        "{:?}",
+        session.timeline().moment()
+    );
 }
 
 #[test]
@@ -147,7 +167,7 @@ fn a_what_if_is_not_blamed_for_an_earlier_violation() {
     let text = "primarybackup primary n1, backups n2 n3, view service M\nset asynchronous\n\
         set local_reads\nwait 500ms\nwrite x=1 at n1\n  update to n3 is late\nread x at n3\n> Old.";
     let mut session = at_step(&script::play(text).into_scenario().unwrap(), 0);
-    let tone = |it: &Session| playground::narration_of(it).unwrap().explanation.unwrap().tone;
+    let tone = |it: &Session| playground::narration_of(it, None).unwrap().explanation.unwrap().tone;
     assert_eq!(tone(&session), Tone::Broken);
     intervene(&mut session, Input::Crash { node: N1 });
     play_on(&mut session);
@@ -182,8 +202,9 @@ fn story(mut planned: Value, exercise: Option<Value>) -> Scenario {
 }
 
 fn faults(session: &Session) -> (Condition, Vec<Vec<NodeId>>, [bool; 2]) {
-    let scene = session.scene();
-    let cuts = [(N1, N2), (N2, N1)].map(|it| session.simulated_network().cuts().contains(&it));
+    let scene = describe::scene(session.timeline());
+    let cuts =
+        [(N1, N2), (N2, N1)].map(|it| session.timeline().simulated_network().cuts().contains(&it));
     (scene.nodes[0].condition, scene.sides, cuts)
 }
 
@@ -200,7 +221,7 @@ fn the_plan_of_a_story_takes_no_fault_of_its_reader_back() {
         let story = story(planned, None);
         let mut session = at_step(&story, 0);
         intervene(&mut session, Input::Crash { node: NodeId(4) });
-        let with_plan = session.scenario().branches;
+        let with_plan = saved::scenario(session.timeline()).branches;
         assert_eq!(
             with_plan[0].inputs.last(),
             story.inputs.last(),
@@ -209,11 +230,11 @@ fn the_plan_of_a_story_takes_no_fault_of_its_reader_back() {
         intervene(&mut session, fault.clone());
         let made = faults(&session);
         apply(&mut session, Command::Undo);
-        assert_eq!(session.scenario().branches, with_plan, "{fault:?}");
+        assert_eq!(saved::scenario(session.timeline()).branches, with_plan, "{fault:?}");
         apply(&mut session, Command::Redo);
-        let mut shared = open(&link::decode(&session.fragment()).unwrap());
+        let mut shared = open(&link::decode(&saved::fragment(session.timeline())).unwrap());
         // Earlier releases have written the whole plan into the branch.
-        let mut former = session.scenario();
+        let mut former = saved::scenario(session.timeline());
         former.branches[0].inputs.extend(story.inputs.clone());
         let mut former = open(&former);
         for run in [&mut session, &mut shared, &mut former] {
@@ -222,7 +243,7 @@ fn the_plan_of_a_story_takes_no_fault_of_its_reader_back() {
         }
         assert_eq!([&faults(&session), &faults(&shared)], [&made; 2], "{fault:?}");
         assert_ne!(faults(&former), made, "{fault:?}");
-        assert_eq!(session.scenario().inputs, story.inputs);
+        assert_eq!(saved::scenario(session.timeline()).inputs, story.inputs);
     }
 }
 
@@ -243,16 +264,17 @@ fn wall(text: &str) -> Input {
 /// The sides and the cut links at this time, as in `12|345 4>5`, in the run and from its link.
 fn network_at(session: &mut Session, millis: u64) -> String {
     apply(session, Command::RunTo(Time(millis * 1_000)));
-    let shared = open(&link::decode(&session.fragment()).unwrap());
+    let shared = open(&link::decode(&saved::fragment(session.timeline())).unwrap());
     let [own, shared] = [&*session, &shared].map(|run| {
         let number = |node: &NodeId| (node.0 + 1).to_string();
-        let (mut sides, absent) = (run.scene().sides, run.absent_nodes());
+        let (mut sides, absent) =
+            (describe::scene(run.timeline()).sides, run.timeline().absent_nodes());
         sides.iter_mut().for_each(|side| side.retain(|node| !absent.contains(node)));
         let mut sides =
             Vec::from_iter(sides.iter().map(|it| String::from_iter(it.iter().map(number))));
         sides.sort();
         let mut parts = vec![sides.join("|")];
-        let network = run.simulated_network();
+        let network = run.timeline().simulated_network();
         parts.extend(network.cuts().iter().map(|(from, to)| number(from) + ">" + &number(to)));
         parts.join(" ").trim().to_owned()
     });
@@ -336,7 +358,7 @@ fn a_story_leaves_a_lossy_node_to_the_reader_who_has_made_it_so() {
     let mut session = at_step(&story, 0);
     intervene(&mut session, loss(N1, Some(7)));
     play_on(&mut session);
-    let rate = |from| session.simulated_network().config_for(from, node(5)).loss_ppm;
+    let rate = |from| session.timeline().simulated_network().config_for(from, node(5)).loss_ppm;
     assert_eq!([N1, N2].map(rate), [7, 0]);
 }
 
@@ -345,7 +367,7 @@ fn a_task_keeps_the_plan_against_which_its_solutions_were_stored() {
     let task = json!({"text": "Get a leader.", "goal": {"role": "leader"}});
     let mut session = at_step(&story(json!({"do": "restart", "node": "n1"}), Some(task)), 0);
     intervene(&mut session, Input::Crash { node: N1 });
-    assert_eq!((state(&session), what_if_start(&session)), (TaskState::Watching, None));
+    assert_eq!((state(&session), session.story().what_if_start()), (TaskState::Watching, None));
     play_on(&mut session);
     assert_eq!(faults(&session).0, Condition::Up);
 }

@@ -7,7 +7,7 @@ use crate::support::iterations::IS_FULL;
 use faultline_kernel::Digest;
 use faultline_lab::picture::Point;
 use faultline_lab::problem::{Answer, Given, Kind, Problem, graded_seed};
-use faultline_lab::{Command, Scenario, Session};
+use faultline_lab::{Command, Scenario, Session, describe};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
@@ -118,14 +118,14 @@ fn check_figures(problem: &Problem, context: &str) {
 fn check_solution(solution: &Scenario, context: &str) {
     let mut session = Session::open(Scenario::from_json(&solution.to_json()).unwrap()).unwrap();
     while session.work(100_000) {}
-    assert_eq!(session.view_warning(), None, "{context}");
+    assert_eq!(describe::view_warning(session.timeline()), None, "{context}");
     session.tell_story();
     for step in &solution.steps {
         let at = step.at_us;
-        let is_played = at <= session.end().time;
+        let is_played = at <= session.timeline().end().time;
         session.apply(if is_played { Command::SeekTime(at) } else { Command::RunTo(at) }).unwrap();
         while session.work(100_000) {}
-        let warnings = session.target_warnings(Point::new(1000.0, 600.0));
+        let warnings = describe::target_warnings(&session, Point::new(1000.0, 600.0));
         assert!(warnings.is_empty(), "at {at} s: {warnings:?} in {context}");
     }
 }

@@ -6,7 +6,7 @@
 use crate::records::Topic;
 use crate::scripts::{input, observe};
 use crate::sessions::opened;
-use faultline_lab::{Error, Exporter, script};
+use faultline_lab::{Error, Exporter, describe, script};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -43,7 +43,7 @@ fn is_met(script: &str) -> bool {
 /// What is true at the end of a script. Each role and each value of a field is said of one node.
 fn true_conditions(script: &str) -> Result<Vec<String>, Error> {
     let scenario = script::play(script).into_scenario()?;
-    let names = opened(scenario.clone())?.node_names();
+    let names = describe::node_names(opened(scenario.clone())?.timeline());
     let names = BTreeMap::from_iter((1..).map(|number| format!("n{number}")).zip(names));
     let (mut exporter, mut states) = (Exporter::begin(&scenario)?, BTreeMap::new());
     loop {

@@ -8,7 +8,7 @@ use faultline_lab::playground::gist::{has_senders_title, with_title};
 use faultline_lab::playground::other_actions::with_dropped_actions;
 use faultline_lab::playground::{self, ControlChange, start_scene};
 use faultline_lab::tour::Tour;
-use faultline_lab::{Command, Input, NodeId, Scenario, Session, Span, Time, link};
+use faultline_lab::{Command, Input, NodeId, Scenario, Session, Span, Time, link, saved};
 use serde_json::{Value, json};
 use std::error::Error;
 use std::path::Path;
@@ -52,7 +52,7 @@ fn inputs(_: &Path) -> Vec<(String, Value)> {
 
 fn act(session: &mut Session, input: Input) -> Result<(), Box<dyn Error>> {
     execute(session, Command::Intervene(input))?;
-    let until = session.moment().time + WATCHED;
+    let until = session.timeline().moment().time + WATCHED;
     Ok(go_to(session, until)?)
 }
 
@@ -60,7 +60,7 @@ fn act(session: &mut Session, input: Input) -> Result<(), Box<dyn Error>> {
 fn branch(session: &mut Session) -> Result<(), Box<dyn Error>> {
     act(session, Input::request(NodeId(0), None))?;
     act(session, Input::Crash { node: NodeId(2) })?;
-    let between = Time(session.moment().time.0 - WATCHED.0 / 2);
+    let between = Time(session.timeline().moment().time.0 - WATCHED.0 / 2);
     act(session, Input::Crash { node: NodeId(0) })?;
     go_to(session, between)?;
     act(session, Input::cut(&[vec![NodeId(1)]]))
@@ -85,15 +85,18 @@ fn changed_settings() -> Links {
             ControlChange::Scenario(replay) => session = opened(*replay)?,
             ControlChange::Inputs(inputs) => execute(&mut session, Command::InterveneAll(inputs))?,
         }
-        let later = session.moment().time + WATCHED;
+        let later = session.timeline().moment().time + WATCHED;
         go_to(&mut session, later)?;
         branch(&mut session)?;
-        links.push((format!("{protocol}/{id}"), link::shortest(&session.scenario_for_link())));
+        links.push((
+            format!("{protocol}/{id}"),
+            link::shortest(&saved::scenario_for_link(session.timeline())),
+        ));
     }
     let mut session = playground("raft")?;
     branch(&mut session)?;
     let with_all = opened(with_dropped_actions(&session)?)?;
-    links.push(("raft/later-actions-kept".to_owned(), with_all.fragment()));
+    links.push(("raft/later-actions-kept".to_owned(), saved::fragment(with_all.timeline())));
     Ok(links)
 }
 
@@ -104,7 +107,10 @@ fn titled() -> Links {
     branch(&mut own)?;
     let mut links = Vec::new();
     for session in [story, own] {
-        let (protocol, run) = (session.protocol(), with_title(session.scenario_for_link(), TITLE));
+        let (protocol, run) = (
+            session.timeline().protocol(),
+            with_title(saved::scenario_for_link(session.timeline()), TITLE),
+        );
         links.push((format!("{protocol}/title-short"), link::shortest(&run)));
         links.push((format!("{protocol}/title-whole"), link::encode(&run)));
     }
@@ -118,9 +124,9 @@ fn in_tours() -> Links {
         let story = Tour::with_id(id).ok_or("the tour is gone")?.play(1)?;
         let mut session = what_ifs::at_first_step(story)?;
         act(&mut session, Input::Crash { node: NodeId(1) })?;
-        let run = with_title(session.scenario_for_link(), ["", TITLE][index % 2]);
+        let run = with_title(saved::scenario_for_link(session.timeline()), ["", TITLE][index % 2]);
         let link = link::of_what_if(&run, id, 1).ok_or("it is no what-if")?;
-        links.push((format!("{}/what-if-in-{id}", session.protocol()), link));
+        links.push((format!("{}/what-if-in-{id}", session.timeline().protocol()), link));
     }
     Ok(links)
 }

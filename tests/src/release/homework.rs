@@ -90,15 +90,15 @@ fn solved(story: &Scenario) -> Result<Session, Box<dyn Error>> {
 pub(crate) fn solve(session: &mut Session, script: &str) -> Result<(), Box<dyn Error>> {
     let solutions = script::plan(script).solutions;
     for (at, input) in solutions.into_iter().next().ok_or("its task has no solution")? {
-        if session.moment().time < at {
+        if session.timeline().moment().time < at {
             go_to(session, at)?;
         }
         execute(session, Command::Intervene(input))?;
     }
-    if session.task().is_some_and(|task| task.state == TaskState::Watching) {
+    if session.story().task().is_some_and(|task| task.state == TaskState::Watching) {
         execute(session, Command::Play)?;
     }
-    while session.playing() {
+    while session.playback().playing() {
         session.tick(16.0);
     }
     Ok(())

@@ -6,7 +6,7 @@
 
 use faultline_lab::picture::{Colour, Mark, Paint, Picture, Point, Rect, Shape, Subject};
 use faultline_lab::words::{self, TextArgument};
-use faultline_lab::{NodeId, Session, Time};
+use faultline_lab::{NodeId, Session, Time, describe};
 use serde_json::{Map, Value};
 use std::collections::BTreeSet;
 
@@ -47,7 +47,7 @@ impl Found {
 /// What is pointed at in a session that rests at a step with only this target. `sent` has the
 /// messages of its run. With `is_strict`, nothing counts that only happens to lie in an outline.
 pub(crate) fn found(session: &Session, target: &str, sent: &[Sent], is_strict: bool) -> Found {
-    let picture = session.picture(STAGE);
+    let picture = describe::picture(session, STAGE);
     let (part, text) = match target.split_once([':', '#']) {
         Some((part, text)) => (part, Some(text)),
         None => (target, None),
@@ -160,9 +160,10 @@ fn is_passed_over(picture: &Picture, part: &str, text: &str) -> bool {
 
 /// Whether the session shows the picture that its scenario asks for, and does not warn.
 pub(crate) fn knows_its_focus(session: &Session, is_corrected: bool) -> bool {
-    let is_listed = session.focuses().iter().any(|(id, _)| *id == session.focus());
+    let is_listed =
+        describe::focuses(session.timeline()).iter().any(|(id, _)| *id == session.story().focus());
     // The notice about a corrected protocol says nothing about the focus.
-    is_listed && (session.notice().is_none() || is_corrected)
+    is_listed && (session.timeline().notice().is_none() || is_corrected)
 }
 
 /// The nodes that have a row, a lane or the like in the figure.
@@ -171,13 +172,13 @@ pub(crate) fn nodes_in_figure(session: &Session) -> BTreeSet<NodeId> {
         Subject::InFigure(node) => Some(node),
         _ => None,
     };
-    session.picture(STAGE).marks.iter().filter_map(node).collect()
+    describe::picture(session, STAGE).marks.iter().filter_map(node).collect()
 }
 
 /// The nodes from left to right, and from top to bottom.
 pub(crate) fn orders_of_nodes(session: &Session) -> [Vec<NodeId>; 2] {
     let mut centres: Vec<(NodeId, Point)> = Vec::new();
-    for mark in &session.picture(STAGE).marks {
+    for mark in &describe::picture(session, STAGE).marks {
         if let (Subject::Node(node), Some(outline)) = (mark.subject, bounds(mark).next())
             && centres.iter().all(|(known, _)| *known != node)
         {
@@ -273,7 +274,8 @@ fn texts_within(mark: &Mark, outline: Rect) -> Vec<String> {
 /// The mark of a message in flight names it. That of a past one only has its way and its words, so
 /// it is the latest message on this way that has the words of a mark in `worded`.
 fn add_message(found: &mut Found, session: &Session, mark: &Mark, worded: &[&Mark], sent: &[Sent]) {
-    let so_far = &sent[..sent.partition_point(|message| message.time <= session.moment().time)];
+    let so_far =
+        &sent[..sent.partition_point(|message| message.time <= session.timeline().moment().time)];
     match mark.subject {
         Subject::Message(name) => {
             let way = (name.from, name.to, name.sent_us);
@@ -301,7 +303,8 @@ fn add_message(found: &mut Found, session: &Session, mark: &Mark, worded: &[&Mar
 
 /// What a picture writes on a message, as far as the JSON of its fields tells.
 fn words_of(session: &Session, message: &Sent) -> String {
-    let (protocol, names) = (session.protocol(), session.node_names());
+    let (protocol, names) =
+        (session.timeline().protocol(), describe::node_names(session.timeline()));
     let argument = |value: &Value| -> TextArgument {
         // Of a field that a message has several times, the first one counts.
         let value = value.get(0).unwrap_or(value);

@@ -6,7 +6,7 @@ use crate::picture_reading::{self, Found, Sent};
 use crate::records::{Observed, Topic, at_least, is_recording, text};
 use crate::scenarios::{WHOLE_LINKS, all};
 use crate::sessions::{go_to, opened};
-use faultline_lab::{Error, Exporter, NodeId, Scenario, Session, Time};
+use faultline_lab::{Error, Exporter, NodeId, Scenario, Session, Time, describe, saved};
 use faultline_lab::{link, protocols, words};
 use serde_json::{Map, Value, json};
 use std::collections::{BTreeMap, BTreeSet};
@@ -65,8 +65,8 @@ fn targets(_: &Path, given: &Value) -> Observed {
         }
     }
     let session = opened(story.clone())?;
-    let nodes = || session.scene().nodes.into_iter().map(|node| node.id);
-    let places: Vec<_> = nodes().map(|node| session.node_place(node)).collect();
+    let nodes = || describe::scene(session.timeline()).nodes.into_iter().map(|node| node.id);
+    let places: Vec<_> = nodes().map(|node| session.timeline().node_place(node)).collect();
     let names: Vec<_> = nodes().map(|node| story.staging.name(node)).collect();
     let staging = json!([places, names, story.staging.premise()]);
     Ok(json!({ "targets": found, "staging": Checksum::of(&staging.to_string()) }))
@@ -159,7 +159,7 @@ fn view_inputs(_: &Path) -> Vec<(String, Value)> {
 fn documented_views() -> Result<Vec<(String, Value)>, Error> {
     let mut inputs = Vec::new();
     for (about, _) in protocols() {
-        let own = opened(Scenario::plain(about.id, 1)?)?.focuses();
+        let own = describe::focuses(opened(Scenario::plain(about.id, 1)?)?.timeline());
         let own = own.into_iter().map(|(id, _)| id).filter(|id| !id.is_empty());
         for focus in BTreeSet::from_iter(own.chain(["graph", "sequence"])) {
             let written = json!({
@@ -178,7 +178,7 @@ fn focus_inputs() -> Result<Vec<(String, Value)>, Error> {
     let (stories, mut inputs) = (all(), Vec::new());
     for (about, _) in protocols() {
         let plain = Scenario::plain(about.id, 1)?;
-        for (focus, _) in opened(plain.clone())?.focuses().into_iter().skip(1) {
+        for (focus, _) in describe::focuses(opened(plain.clone())?.timeline()).into_iter().skip(1) {
             let has_focus = |it: &&Scenario| it.protocol == about.id && it.staging.focus() == focus;
             let story = stories.iter().map(|(_, story)| story).find(has_focus).unwrap_or(&plain);
             let usual = json!({
@@ -186,7 +186,8 @@ fn focus_inputs() -> Result<Vec<(String, Value)>, Error> {
                 "config": story.config, "focus": focus,
             });
             let session = opened(Scenario::from_value(&usual)?)?;
-            let last = session.scene().nodes.last().expect("a run has nodes").id;
+            let last =
+                describe::scene(session.timeline()).nodes.last().expect("a run has nodes").id;
             let mut with_subject = usual.clone();
             with_subject["subject"] = json!([last]);
             let shows_last = |it: &Session| picture_reading::nodes_in_figure(it).contains(&last);
@@ -209,21 +210,23 @@ fn dragged(protocol: &str) -> Result<Value, Error> {
     for (node, place) in (0..).map(NodeId).zip(PLACES) {
         session.place_node(node, Some(place));
     }
-    Ok(json!({ "link": session.fragment() }))
+    Ok(json!({ "link": saved::fragment(session.timeline()) }))
 }
 
 fn view(_: &Path, given: &Value) -> Observed {
     if let Some(link) = given["link"].as_str() {
         let session = opened(link::decode(link)?)?;
-        let nodes = session.scene().nodes;
-        let places: Vec<_> = nodes.iter().map(|node| session.node_place(node.id)).collect();
-        let names = session.node_names();
+        let nodes = describe::scene(session.timeline()).nodes;
+        let places: Vec<_> =
+            nodes.iter().map(|node| session.timeline().node_place(node.id)).collect();
+        let names = describe::node_names(session.timeline());
         let orders = picture_reading::orders_of_nodes(&session);
         return Ok(json!({ "places": places, "orders": orders, "names": [names[0], names[2]] }));
     }
     if let Some(written) = given.get("with_view") {
         let session = opened(link::decode(&link::encode_json(&written.to_string()))?)?;
-        return Ok(json!({ "view": session.focus(), "warns": session.view_warning().is_some() }));
+        let warns = describe::view_warning(session.timeline()).is_some();
+        return Ok(json!({ "view": session.story().focus(), "warns": warns }));
     }
     let scenario = link::decode(&link::encode_json(&given["scenario"].to_string()))?;
     let is_corrected = scenario.runs_by().is_some();

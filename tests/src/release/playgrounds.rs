@@ -6,7 +6,7 @@ use crate::sessions::{execute, go_to, opened};
 use faultline_lab::course::{Course, CourseFile, Gradebook, Item, Progress, Receipt};
 use faultline_lab::playground::{self, STARTS, goals_of};
 use faultline_lab::{
-    Command, NodeId, ScheduledInput, Session, Span, Time, link, protocols, settings,
+    Command, NodeId, ScheduledInput, Session, Span, Time, link, protocols, saved, settings,
 };
 use serde_json::{Value, json};
 use std::error::Error;
@@ -27,8 +27,8 @@ fn inputs(_: &Path) -> Vec<(String, Value)> {
         for goal in goals_of(about.id) {
             let name = format!("{}/{}", about.id, goal.id);
             let script = scripts.iter().find(|script| script["goal"] == goal.id).expect(&name);
-            let session = follow(&start, script).expect(&name);
-            let given = handed_in(&session, goal.id).expect(&name);
+            let (session, selected) = follow(&start, script).expect(&name);
+            let given = handed_in(&session, selected, goal.id).expect(&name);
             inputs.push((name, given));
         }
         inputs.extend(STARTS[1..].iter().flat_map(|scene| newer_inputs(about.id, scene, &scripts)));
@@ -44,7 +44,8 @@ fn newer_inputs(protocol: &str, scene: &str, scripts: &[Value]) -> Vec<(String, 
     }
     let reached = goals_of(protocol).into_iter().filter_map(|goal| {
         let script = scripts.iter().find(|script| script["goal"] == goal.id)?;
-        let given = handed_in(&follow(&start, script).ok()?, goal.id).ok()?;
+        let (session, selected) = follow(&start, script).ok()?;
+        let given = handed_in(&session, selected, goal.id).ok()?;
         Some((format!("{protocol}/{scene}-{}", goal.id), given))
     });
     reached.chain([(format!("{protocol}/{scene}"), json!({ "start": start }))]).collect()
@@ -59,8 +60,8 @@ fn scripts(protocol: &str) -> Vec<Value> {
     file["session"].as_array().expect("it has sessions").clone()
 }
 
-/// Does what the reader does in one of those sessions.
-fn follow(start: &str, script: &Value) -> Result<Session, Box<dyn Error>> {
+/// Does what the reader does in one of those sessions. Also returns the node that is selected.
+fn follow(start: &str, script: &Value) -> Result<(Session, Option<NodeId>), Box<dyn Error>> {
     let mut session = opened(link::decode(start)?)?;
     let mut unset = script["set"].as_object().cloned().unwrap_or_default();
     while !unset.is_empty() {
@@ -69,14 +70,16 @@ fn follow(start: &str, script: &Value) -> Result<Session, Box<dyn Error>> {
         let (value, row) = next.ok_or("a control is missing")?;
         session = opened(settings::with_setting(&session, &row, value)?)?;
     }
+    let mut selected = None;
     for step in script["steps"].as_array().into_iter().flatten() {
         if let Some(wait_ms) = step["wait_ms"].as_u64() {
-            let until = session.moment().time + Span::millis(wait_ms);
+            let until = session.timeline().moment().time + Span::millis(wait_ms);
             go_to(&mut session, until)?;
         } else if let Some(node) = step["select"].as_str() {
-            session.select(NodeId::parse(node));
+            selected = NodeId::parse(node);
         } else if let Some(id) = step["press"].as_str() {
-            let buttons = playground::narration_of(&session).ok_or("it has no playground")?.buttons;
+            let buttons =
+                playground::narration_of(&session, selected).ok_or("it has no playground")?.buttons;
             let button = buttons.into_iter().find(|it| it.id == id).ok_or("a button is missing")?;
             execute(&mut session, Command::Intervene(button.input))?;
         } else if step["do"].is_string() {
@@ -86,21 +89,22 @@ fn follow(start: &str, script: &Value) -> Result<Session, Box<dyn Error>> {
             execute(&mut session, Command::Intervene(scheduled.input))?;
         }
     }
-    Ok(session)
+    Ok((session, selected))
 }
 
 /// A course with one goal, the receipt of a session that has reached it, and its short link.
-fn handed_in(session: &Session, goal: &str) -> Observed {
-    let item = Item::goal(&format!("{}/{goal}", session.protocol()))?;
+fn handed_in(session: &Session, selected: Option<NodeId>, goal: &str) -> Observed {
+    let timeline = session.timeline();
+    let item = Item::goal(&format!("{}/{goal}", timeline.protocol()))?;
     let (course, mut progress) = (Course::new("A goal", "", vec![item])?, Progress::default());
-    if !progress.note_goal(session, goal) {
+    if !progress.note_goal(session, selected, goal) {
         return Err(format!("{goal} is not reached").into());
     }
     Ok(json!({
         "course": course.link(None),
         "receipt": Receipt::new(&course, "Ann", &progress)?.to_text(),
-        "link": link::shortest(&link::decode(&session.fragment())?),
-        "until_us": session.moment().time,
+        "link": link::shortest(&link::decode(&saved::fragment(timeline))?),
+        "until_us": timeline.moment().time,
     }))
 }
 

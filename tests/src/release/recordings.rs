@@ -5,7 +5,7 @@ use crate::event_digests::{Checksum, events, played};
 use crate::records::{Observed, Topic, file_names, text, texts};
 use crate::sessions::{execute, opened};
 use faultline_lab::recording::{self, Recording};
-use faultline_lab::{Command, Time};
+use faultline_lab::{Command, Time, describe};
 use serde_json::{Value, json};
 use std::fs;
 use std::path::Path;
@@ -54,7 +54,7 @@ fn playback(file: &str) -> Observed {
     let scenario = recording::scenario(Recording::from_json(file)?)?;
     let run = played(&scenario, END)?;
     let mut session = opened(scenario)?;
-    let opens_us = session.moment().time;
+    let opens_us = session.timeline().moment().time;
     let last = run.log().iter_from(0).last().map_or(Time::ZERO, |record| record.time);
     execute(&mut session, Command::RunTo(last))?;
     let summary = recording::summary(&session).ok_or("it is not played as a recording")?;
@@ -67,7 +67,7 @@ fn playback(file: &str) -> Observed {
             .text(&json!([event["at_us"], event["do"], event["node"], event["to"]]).to_string());
     }
     Ok(json!({
-        "nodes": session.node_names(),
+        "nodes": describe::node_names(session.timeline()),
         "played": events(&run),
         "opens_us": opens_us,
         "validity": summary.validity,

@@ -6,7 +6,7 @@ use crate::records::{Observed, Topic, file_names, root, text};
 use crate::scenarios::end_of;
 use crate::sessions::{execute, go_to, moment, opened};
 use faultline_lab::script::{self, RemarkKind};
-use faultline_lab::{Command, Error, Input, NodeId, Scenario, Span, Time, link};
+use faultline_lab::{Command, Error, Input, NodeId, Scenario, Span, Time, describe, link, saved};
 use serde_json::{Value, json};
 use std::fs;
 use std::path::Path;
@@ -75,7 +75,7 @@ fn run_and_story(scenario: &Scenario) -> Observed {
     let moves = stored_steps.filter(|step| step["your_move"].is_string());
     Ok(json!({
         "run": { "events": events(&run) },
-        "nodes": opened(scenario.clone())?.node_names().join(" "),
+        "nodes": describe::node_names(opened(scenario.clone())?.timeline()).join(" "),
         "steps_us": Vec::from_iter(steps().map(|step| step.at_us)),
         "moves_us": Vec::from_iter(moves.map(|step| &step["at_us"])),
         "begin_us": stored["steps"][0]["begin_us"],
@@ -104,14 +104,14 @@ fn links(script: &str) -> Result<[(&'static str, String); 4], Error> {
     let half = Time(scenario.default_end().0 / 2);
     let mut session = opened(scenario)?;
     go_to(&mut session, half)?;
-    let at_a_moment = link::shortest(&link::decode(&session.fragment())?);
+    let at_a_moment = link::shortest(&link::decode(&saved::fragment(session.timeline()))?);
     execute(&mut session, Command::Intervene(Input::Crash { node: NodeId(0) }))?;
     go_to(&mut session, half + AFTERWARDS)?;
     Ok([
         ("readable", format!("script={readable}")),
         ("packed", script::link(script)),
         ("moment", at_a_moment),
-        ("crash", session.fragment()),
+        ("crash", saved::fragment(session.timeline())),
     ])
 }
 
@@ -121,7 +121,7 @@ fn observe_link(_: &Path, given: &Value) -> Observed {
     let mut gives = run_and_story(&scenario)?;
     let session = opened(scenario)?;
     gives["run"]["opens"] = moment(&session);
-    gives["warns"] = session.notice().is_some().into();
+    gives["warns"] = session.timeline().notice().is_some().into();
     gives["script"] = json!(script::in_link(link).as_deref().map(Checksum::of));
     Ok(gives)
 }

@@ -5,7 +5,8 @@ use crate::records::{Observed, Topic, text};
 use crate::scenarios::{all, end_of, is_large_swarm};
 use faultline_lab::swarm::SwarmSession;
 use faultline_lab::{
-    Command, Error, EventRow, Input, NodeId, Scenario, Session, Time, choices, link, protocols,
+    Command, Error, EventRow, Input, NodeId, Scenario, Session, Time, choices, describe, link,
+    protocols, saved,
 };
 use serde_json::{Value, json};
 use std::path::Path;
@@ -28,7 +29,8 @@ pub(crate) fn execute(session: &mut Session, command: Command) -> Result<(), Err
 }
 
 pub(crate) fn go_to(session: &mut Session, time: Time) -> Result<(), Error> {
-    let command = if time <= session.end().time { Command::SeekTime } else { Command::RunTo };
+    let command =
+        if time <= session.timeline().end().time { Command::SeekTime } else { Command::RunTo };
     execute(session, command(time))
 }
 
@@ -43,7 +45,7 @@ fn rows(session: &Session) -> Vec<EventRow> {
     let mut rows = Vec::new();
     loop {
         let done = u32::try_from(rows.len()).expect("events are counted so");
-        let more = session.events(done..session.event_count());
+        let more = describe::events(session.timeline(), done..session.timeline().event_count());
         if more.is_empty() {
             return rows;
         }
@@ -65,7 +67,7 @@ pub(crate) fn moment(session: &Session) -> Value {
             past.number(row.cause.map_or(0, |cause| step_of_event[cause as usize]));
         }
     }
-    let scene = session.scene();
+    let scene = describe::scene(session.timeline());
     let nodes = scene.nodes.iter().map(|node| json!([node.role.id, node.condition as u8]));
     let messages = scene
         .messages
@@ -73,7 +75,7 @@ pub(crate) fn moment(session: &Session) -> Value {
         .map(|it| json!([it.kind.id, it.name.from, it.name.to, it.name.sent_us]));
     let picture = Value::Array(nodes.chain(messages).collect());
     json!({
-        "time_us": session.moment().time, "steps": steps, "past": past.hex(),
+        "time_us": session.timeline().moment().time, "steps": steps, "past": past.hex(),
         "picture": Checksum::of(&picture.to_string()),
     })
 }
@@ -94,7 +96,7 @@ fn observe(_: &Path, given: &Value) -> Observed {
         return slice(scenario);
     }
     let session = opened(scenario)?;
-    let warns = session.notice().is_some() || link::unknown_param(fragment).is_some();
+    let warns = session.timeline().notice().is_some() || link::unknown_param(fragment).is_some();
     Ok(json!({ "run": moment(&session), "warns": warns }))
 }
 
@@ -143,8 +145,9 @@ fn short_links() -> Result<Vec<(String, String)>, Error> {
         let scenario = link::decode(&format!("p={}", about.id))?;
         let half = Time(end_of(&scenario).0 / 2);
         let mut session = opened(scenario)?;
-        let shortest =
-            |session: &Session| link::decode(&session.fragment()).map(|it| link::shortest(&it));
+        let shortest = |session: &Session| {
+            link::decode(&saved::fragment(session.timeline())).map(|it| link::shortest(&it))
+        };
         execute(&mut session, Command::RunTo(half))?;
         execute(&mut session, Command::StepBack)?;
         links.push((format!("{}/short-moment", about.id), shortest(&session)?));

@@ -8,7 +8,8 @@ use crate::scenarios::{all, end_of, is_large_swarm};
 use crate::sessions::{execute, finish, moment, opened, slice};
 use faultline_lab::swarm::SwarmSession;
 use faultline_lab::{
-    Command, Error, Input, NodeId, Scenario, ScenarioFile, Session, Time, link, protocols,
+    Command, Error, Input, NodeId, Scenario, ScenarioFile, Session, Time, describe, link,
+    protocols, saved,
 };
 use serde_json::{Value, json};
 use std::fs;
@@ -26,11 +27,11 @@ pub(crate) fn observe(folder: &Path, given: &Value) -> Observed {
         return slice(scenario);
     }
     let mut session = opened(scenario.clone())?;
-    let (opens, page_warns) = (moment(&session), session.notice().is_some());
-    let again = opened(link::decode(&session.fragment())?)?;
-    let can_be_shared = moment(&again) == opens && again.notice().is_none();
+    let (opens, page_warns) = (moment(&session), session.timeline().notice().is_some());
+    let again = opened(link::decode(&saved::fragment(session.timeline()))?)?;
+    let can_be_shared = moment(&again) == opens && again.timeline().notice().is_none();
     let mut branches = Vec::new();
-    for row in session.branches() {
+    for row in describe::branches(session.timeline()) {
         execute(&mut session, Command::Branch(row.id))?;
         execute(&mut session, Command::End)?;
         let (id, end) = (row.id, moment(&session));
@@ -87,7 +88,7 @@ fn shared_file(file: &[u8]) -> Result<String, Error> {
     let end = end_of(&scenario);
     let mut session = opened(scenario)?;
     execute(&mut session, Command::RunTo(end))?;
-    Ok(session.fragment())
+    Ok(saved::fragment(session.timeline()))
 }
 
 /// Intervenes four times, then twice in the past if `branches` is set, and shares an earlier step.
@@ -111,14 +112,17 @@ fn shared(scenario: &Scenario, number: usize, branches: bool) -> Result<String, 
     }
     execute(&mut session, Command::StepBack)?;
     execute(&mut session, Command::StepBack)?;
-    Ok(session.fragment())
+    Ok(saved::fragment(session.timeline()))
 }
 
 /// What the page offers for a node, for a message and for the network.
 fn offered(session: &Session) -> Vec<Input> {
-    let scene = session.scene();
-    let nodes = scene.nodes.iter().take(3).filter_map(|node| session.node_panel(node.id));
-    let messages = scene.messages.iter().take(2).filter_map(|it| session.message_panel(&it.name));
+    let timeline = session.timeline();
+    let scene = describe::scene(timeline);
+    let nodes =
+        scene.nodes.iter().take(3).filter_map(|node| describe::node_panel(timeline, node.id));
+    let messages =
+        scene.messages.iter().take(2).filter_map(|it| describe::message_panel(timeline, &it.name));
     let actions = nodes.flat_map(|it| it.actions).chain(messages.flat_map(|it| it.actions));
     let network = [Input::cut(&[vec![NodeId(0)]]), Input::Heal, Input::Loss { ppm: 200_000 }];
     actions.map(|action| action.input).chain(network).collect()

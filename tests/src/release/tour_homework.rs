@@ -77,7 +77,7 @@ fn played(tour: Tour, index: usize) -> Result<StoryResult, Box<dyn Error>> {
     session.tell_story();
     execute(&mut session, Command::Tempo(Tempo::Fixed(1.0)))?;
     for step in &story.steps {
-        if session.moment().time < step.at_us {
+        if session.timeline().moment().time < step.at_us {
             go_to(&mut session, step.at_us)?;
         }
         if step.question.is_some() {

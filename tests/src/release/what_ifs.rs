@@ -4,7 +4,7 @@ use crate::records::Topic;
 use crate::sessions::{execute, go_to, opened};
 use crate::shared_runs::observe;
 use faultline_lab::tour::Tour;
-use faultline_lab::{Command, Input, NodeId, Scenario, Session, Span, Tempo, link, script};
+use faultline_lab::{Command, Input, NodeId, Scenario, Session, Span, Tempo, link, saved, script};
 use serde_json::{Value, json};
 use std::error::Error;
 use std::path::Path;
@@ -44,11 +44,11 @@ fn links() -> Result<Vec<(String, String)>, Box<dyn Error>> {
     for (name, mut session, inputs) in sessions {
         for input in inputs {
             execute(&mut session, Command::Intervene(input))?;
-            let until = session.moment().time + WATCHED;
+            let until = session.timeline().moment().time + WATCHED;
             go_to(&mut session, until)?;
         }
-        let short = link::shortest(&link::decode(&session.fragment())?);
-        links.push((format!("{}/{name}", session.protocol()), short));
+        let short = link::shortest(&link::decode(&saved::fragment(session.timeline()))?);
+        links.push((format!("{}/{name}", session.timeline().protocol()), short));
     }
     Ok(links)
 }

@@ -8,7 +8,7 @@ use faultline_lab::captions::Telling;
 use faultline_lab::moves::{self, Reaction};
 use faultline_lab::results::story_result;
 use faultline_lab::script::RemarkKind::{Error, Fails, Warning};
-use faultline_lab::{Command, Input, Scenario, TaskState, open_task};
+use faultline_lab::{Command, Input, Scenario, TaskState, describe, open_task, saved};
 
 const LEADER: &str = "raft A B C D E\nA times out\n";
 const TASK: &str = "raft A B C\nA times out\nwrite x=1\n  AppendEntries is late\ntask Stop it.\n  \
@@ -58,7 +58,11 @@ fn the_run_stops_while_the_message_of_a_move_is_on_its_way() {
     ] {
         let session = at_step(&holds(&format!("{LEADER}{lines}")), 0);
         let [Input::Drop { message }] = moves::gestures(&session)[..] else { panic!("{lines}") };
-        assert!(message.to == NodeId(2) && session.message_panel(&message).is_some(), "{lines}");
+        assert!(
+            message.to == NodeId(2)
+                && describe::message_panel(session.timeline(), &message).is_some(),
+            "{lines}"
+        );
     }
 }
 
@@ -68,7 +72,7 @@ fn a_question_is_answered_before_its_move() {
     let mut session = at_step(&holds(&format!("{LEADER}{lines}")), 0);
     assert_eq!(moves::awaited(&session), None);
     session.apply(Command::Answer(0)).unwrap();
-    assert_eq!((moves::awaited(&session), session.playing()), (Some("Crash A."), false));
+    assert_eq!((moves::awaited(&session), session.playback().playing()), (Some("Crash A."), false));
 }
 
 #[test]
@@ -134,7 +138,8 @@ fn a_task_can_be_tried_any_number_of_times_and_its_solution_can_be_replayed() {
     assert_eq!(watch(&mut session), TaskState::Done);
     let solution = story_result::of_session(&session).unwrap().tasks.remove(0).solution.unwrap();
     assert_eq!(solution.replay(&scenario, 0, &mut 100_000).err(), None);
-    let mut shared = open(&Scenario::from_json(&session.scenario().to_json()).unwrap());
+    let mut shared =
+        open(&Scenario::from_json(&saved::scenario(session.timeline()).to_json()).unwrap());
     shared.tell_story();
     assert_eq!(state(&shared), TaskState::Done);
 }
@@ -142,10 +147,10 @@ fn a_task_can_be_tried_any_number_of_times_and_its_solution_can_be_replayed() {
 #[test]
 fn a_clicker_shows_the_solution_and_that_earns_nothing() {
     let mut session = at_step(&holds(&format!("{TASK}solution crash B C")), 0);
-    assert!(session.turn_page(true).unwrap() && session.playing());
+    assert!(session.turn_page(true).unwrap() && session.playback().playing());
     assert!(session.turn_page(true).unwrap());
     assert_eq!(state(&session), TaskState::Done);
-    assert_eq!(session.task().unwrap().shown_moves.unwrap(), "Crash B and C.");
+    assert_eq!(session.story().task().unwrap().shown_moves.unwrap(), "Crash B and C.");
     assert_eq!(story_result::of_session(&session).unwrap().tasks[0].solution, None);
     assert!(!session.turn_page(true).unwrap(), "the story has ended");
 }
@@ -155,23 +160,26 @@ fn a_clicker_finishes_the_readers_own_attempt_before_it_shows_a_solution() {
     let mut session = at_step(&holds(&format!("{TASK}solution crash B C\nhide timers")), 0);
     intervene(&mut session, crash(0));
     assert!(session.turn_page(true).unwrap() && session.turn_page(true).unwrap());
-    assert_eq!((state(&session), session.task().unwrap().shown_moves), (TaskState::Done, None));
+    assert_eq!(
+        (state(&session), session.story().task().unwrap().shown_moves),
+        (TaskState::Done, None)
+    );
     assert!(!session.turn_page(true).unwrap(), "no step follows the task");
 }
 
 #[test]
 fn a_slider_plays_the_script_again_and_the_story_keeps_its_own_run() {
     let mut session = at_step(&holds(&format!("{SLIDER}solution set fanout = 7")), 0);
-    let before = session.scenario();
+    let before = saved::scenario(session.timeline());
     for (value, outcome) in [(1, TaskState::NotYet), (7, TaskState::Done)] {
         open_task::slide(&mut session, value).unwrap();
         assert_eq!(watch(&mut session), outcome);
-        assert_eq!(open_task::slider(&session).unwrap().value, value);
+        assert_eq!(session.story().slider().unwrap().value, value);
     }
     assert!(open_task::slide(&mut session, 8).is_err());
     session.apply(Command::ReturnToStory).unwrap();
     settle(&mut session);
-    assert_eq!(session.scenario(), before);
+    assert_eq!(saved::scenario(session.timeline()), before);
     assert!(
         story_result::of_session(&session).unwrap().tasks.is_empty(),
         "no receipt could prove it"

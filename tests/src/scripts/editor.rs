@@ -74,11 +74,11 @@ fn a_change_of_prose_has_the_story_and_the_lines_of_a_replay() {
 fn a_session_takes_only_the_story_of_its_own_run() {
     let mut session = Session::open(holds(TIMED)).expect("it is valid");
     session.apply(Command::RunTo(Time(900_000))).expect("it plays");
-    let moment = session.moment();
+    let moment = session.timeline().moment();
     for other in [TIMED.replace("n1", "n2"), TIMED.replace("title Mine", "seed 77")] {
         assert!(!session.take_story(&holds(&other)), "{other}");
     }
     assert!(session.take_story(&holds(&TIMED.replace("Later.", "Elected."))));
-    assert_eq!(session.moment(), moment);
-    assert_eq!(session.story().expect("it is told").steps[1].text, "Elected.");
+    assert_eq!(session.timeline().moment(), moment);
+    assert_eq!(session.story().view().expect("it is told").steps[1].text, "Elected.");
 }

@@ -62,7 +62,7 @@ fn every_request_of_the_form_has_a_line_that_sends_the_same() {
 }
 
 fn members(scenario: &faultline_lab::Scenario) -> usize {
-    Session::open(scenario.clone()).expect("it was accepted").nodes()
+    Session::open(scenario.clone()).expect("it was accepted").timeline().nodes()
 }
 
 #[test]

@@ -5,7 +5,9 @@ use crate::support::library_scenarios::sampled_scenarios;
 use faultline_lab::lower_views::{self, TableCell};
 use faultline_lab::picture::Figures;
 use faultline_lab::picture::{Picture, Point, Shape};
-use faultline_lab::{Command, NodeId, Scenario, Session, Time, playground, protocols};
+use faultline_lab::{
+    Command, DisplayState, NodeId, Scenario, Session, Time, describe, playground, protocols,
+};
 use std::collections::BTreeSet;
 
 const NAMES: [&str; 12] = [
@@ -34,7 +36,7 @@ pub(super) fn session_at(scenario: Scenario, time: Time) -> Session {
 }
 
 fn go_to(session: &mut Session, time: Time) {
-    let is_played = time <= session.end().time;
+    let is_played = time <= session.timeline().end().time;
     let command = if is_played { Command::SeekTime(time) } else { Command::RunTo(time) };
     session.apply(command).expect("it can be played");
     while session.work(100_000) {}
@@ -49,8 +51,8 @@ pub(super) fn drawn(picture: Picture) -> Vec<String> {
 
 /// The texts of the pictures, tables, panels and sentences of a moment.
 pub(super) fn all_texts(session: &Session) -> Vec<String> {
-    let mut texts = SIZES.map(|size| drawn(session.picture(size))).concat();
-    texts.extend(session.figure_table(Figures::ALL).concat());
+    let mut texts = SIZES.map(|size| drawn(describe::picture(session, size))).concat();
+    texts.extend(describe::figure_table(session, &DisplayState::default(), Figures::ALL).concat());
     for (heading, cells) in lower_views::table(session, 20).rows {
         texts.extend([heading.name, heading.short_name]);
         for cell in cells {
@@ -58,20 +60,30 @@ pub(super) fn all_texts(session: &Session) -> Vec<String> {
             texts.push(text);
         }
     }
-    let scene = session.scene();
-    let of_nodes = scene.nodes.iter().filter_map(|it| Some(session.node_panel(it.id)?.fields));
-    let of_messages =
-        scene.messages.iter().filter_map(|it| Some(session.message_panel(&it.name)?.fields));
+    let scene = describe::scene(session.timeline());
+    let of_nodes = scene
+        .nodes
+        .iter()
+        .filter_map(|it| Some(describe::node_panel(session.timeline(), it.id)?.fields));
+    let of_messages = scene
+        .messages
+        .iter()
+        .filter_map(|it| Some(describe::message_panel(session.timeline(), &it.name)?.fields));
     texts.extend(of_nodes.chain(of_messages).flatten().flat_map(|row| [row.label, row.value]));
     let events = scene.moment.events;
-    texts.extend(session.events(events.saturating_sub(200)..events).into_iter().map(|it| it.text));
-    texts.extend(playground::narration_of(session).map(|narration| narration.text()));
+    texts.extend(
+        describe::events(session.timeline(), events.saturating_sub(200)..events)
+            .into_iter()
+            .map(|it| it.text),
+    );
+    texts.extend(playground::narration_of(session, None).map(|narration| narration.text()));
     texts
 }
 
 /// The texts of a story, with other names, that still have an id or a former name.
 fn leftovers(story: &Scenario) -> BTreeSet<String> {
-    let mut former = Session::open(story.clone()).expect("it is sound").node_names();
+    let mut former =
+        describe::node_names(Session::open(story.clone()).expect("it is sound").timeline());
     let ids: Vec<String> = (0..).map(|it| NodeId(it).to_string()).take(former.len()).collect();
     let mut json: serde_json::Value = serde_json::from_str(&story.to_json()).expect("it is JSON");
     let names = NAMES.map(String::from).into_iter().chain((1..).map(|it| format!("X{it}")));
@@ -88,9 +100,9 @@ fn leftovers(story: &Scenario) -> BTreeSet<String> {
         go_to(&mut session, step.at_us);
         texts.extend(all_texts(&session));
     }
-    for (view, _) in session.focuses() {
+    for (view, _) in describe::focuses(session.timeline()) {
         session.set_focus(view);
-        texts.extend(drawn(session.picture(SIZES[0])));
+        texts.extend(drawn(describe::picture(&session, SIZES[0])));
     }
     let spaced = |text: &str| format!(" {} ", text.replace(|it: char| !it.is_alphanumeric(), " "));
     let former: Vec<String> = former.iter().map(|name| spaced(name)).collect();

@@ -8,7 +8,7 @@ use crate::support::random_commands::open;
 use faultline_kernel::Span;
 use faultline_lab::script::RemarkKind;
 use faultline_lab::writing::write_down;
-use faultline_lab::{Command, NodeId, Time};
+use faultline_lab::{Command, NodeId, Time, describe};
 use faultline_sim::{EventKind, Input};
 
 const SHOP: &str = "shop Gate Login Goods Orders Bank Store\nset workers = 1\n";
@@ -111,7 +111,7 @@ fn the_premise_follows_the_load_and_a_label_can_be_hidden() {
              at 60ms\nbegin\n{lines}\n> Look."
         );
         let session = at_step(&holds(&text), 0);
-        drawn(session.picture(SIZES[0])).join("\n").replace('\u{a0}', " ")
+        drawn(describe::picture(&session, SIZES[0])).join("\n").replace('\u{a0}', " ")
     };
     let (whole, reduced) = (texts(""), texts("hide the label uses"));
     assert!(whole.contains("every 7 ms") && whole.contains("2 of 2"), "{whole}");
@@ -125,7 +125,7 @@ fn the_premise_follows_the_load_and_a_label_can_be_hidden() {
 fn a_step_can_hide_the_figure_and_show_how_long_a_client_waited() {
     let texts = |line: &str| {
         let scenario = holds(&format!("rpc A B\nA calls B\n{line}\n> Look."));
-        drawn(at_step(&scenario, 0).picture(SIZES[0])).join("\n")
+        drawn(describe::picture(&at_step(&scenario, 0), SIZES[0])).join("\n")
     };
     assert!(texts("").contains("pays order 1"));
     let bare = texts("hide the figure");
@@ -142,7 +142,7 @@ fn a_call_in_detail_has_the_key_that_it_carries() {
             "rpc A B\n{knobs}\nhide the figure\nshow details of call\nA calls B\ncall is lost\n\
              A times out\ncall is late\n> Look."
         ));
-        let texts = drawn(at_step(&scenario, 0).picture(SIZES[0])).join("\n");
+        let texts = drawn(describe::picture(&at_step(&scenario, 0), SIZES[0])).join("\n");
         assert!(texts.replace('\u{a0}', " ").contains(words), "{texts}");
     }
 }
@@ -151,7 +151,7 @@ fn a_call_in_detail_has_the_key_that_it_carries() {
 fn a_table_keeps_its_dashes_without_its_key() {
     let dashes = |fate: &str| {
         let text = format!("raft A B C\nview logs\nhide key\nA times out\n{fate}\n> Look.");
-        let picture = at_step(&holds(&text), 0).picture(SIZES[0]);
+        let picture = describe::picture(&at_step(&holds(&text), 0), SIZES[0]);
         format!("{picture:?}").matches("is_dashed: true").count()
     };
     assert!(dashes("crash B C\nwrite x=1 at A") > dashes("crash B C"));

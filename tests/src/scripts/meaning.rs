@@ -3,7 +3,9 @@
 use super::{holds, run};
 use crate::support::iterations::iterations;
 use crate::support::random_script::random_script;
-use faultline_lab::{Command, HeadlessRun, Input, NodeId, Session, Span, Time, script};
+use faultline_lab::{
+    Command, HeadlessRun, Input, NodeId, Session, Span, Time, describe, saved, script,
+};
 use faultline_sim::EventKind;
 
 fn timeouts(run: &HeadlessRun) -> usize {
@@ -44,14 +46,22 @@ fn when_the_reader_intervenes_the_timers_run_and_the_rest_of_the_script_is_left(
         while session.work(100_000) {}
     }
     let leaders = |session: &Session| {
-        session.scene().nodes.iter().filter(|node| node.role.id == "leader").count()
+        describe::scene(session.timeline())
+            .nodes
+            .iter()
+            .filter(|node| node.role.id == "leader")
+            .count()
     };
     assert_eq!(leaders(&session), 1, "B and C are up, and one has timed out");
-    let link = faultline_lab::link::decode(&session.fragment()).expect("the link is sound");
+    let link = faultline_lab::link::decode(&saved::fragment(session.timeline()))
+        .expect("the link is sound");
     assert_eq!(link.script(), scenario.script());
     let mut again = Session::open(link).expect("it was accepted");
     while again.work(100_000) {}
-    assert_eq!((again.scene(), again.notice()), (session.scene(), None));
+    assert_eq!(
+        (describe::scene(again.timeline()), again.timeline().notice()),
+        (describe::scene(session.timeline()), None)
+    );
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use super::{holds, only_remark};
 use faultline_lab::script::RemarkKind::{Error, Fails, Warning};
-use faultline_lab::{Command, NodeId, Scenario, Session, Time, link, script};
+use faultline_lab::{Command, NodeId, Scenario, Session, Time, describe, link, saved, script};
 
 const FAILOVER: &str = "A times out\ncrash A\nB times out\nC times out\n";
 
@@ -18,7 +18,10 @@ fn session_at(scenario: Scenario, time: Time) -> Session {
 }
 
 fn leads(session: &Session, node: u32) -> bool {
-    session.node_panel(NodeId(node)).expect("it exists").title.contains("leader")
+    describe::node_panel(session.timeline(), NodeId(node))
+        .expect("it exists")
+        .title
+        .contains("leader")
 }
 
 #[test]
@@ -51,14 +54,15 @@ fn a_timeout_by_hand_ends_the_trust_too_and_can_be_shared() {
     let scenario = holds("raft A B C\nset pre_vote\nA times out\ncrash A");
     let mut session = session_at(scenario.clone(), scenario.default_end());
     for node in [1, 2] {
-        let actions = session.node_panel(NodeId(node)).expect("it exists").actions;
+        let actions =
+            describe::node_panel(session.timeline(), NodeId(node)).expect("it exists").actions;
         let timeout = actions.into_iter().find(|it| it.input.fired_timer() == Some("election"));
         apply(&mut session, Command::Intervene(timeout.expect("it is offered").input));
-        let later = Time(session.moment().time.0 + 45_000);
+        let later = Time(session.timeline().moment().time.0 + 45_000);
         apply(&mut session, Command::RunTo(later));
     }
     assert!(leads(&session, 2));
-    let shared = link::decode(&session.fragment()).and_then(Session::open);
+    let shared = link::decode(&saved::fragment(session.timeline())).and_then(Session::open);
     let mut shared = shared.expect("it is sound");
     while shared.work(100_000) {}
     assert!(leads(&shared, 2));

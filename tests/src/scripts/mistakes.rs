@@ -3,7 +3,9 @@
 use super::{holds, only_remark};
 use crate::support::reading::{at_step, intervene, watch};
 use faultline_lab::script::{self, RemarkKind};
-use faultline_lab::{Command, Input, NodeId, Scenario, Session, TaskState, open_task};
+use faultline_lab::{
+    Command, Input, NodeId, Scenario, Session, TaskState, describe, open_task, saved,
+};
 
 const ACCEPTS: &str = "paxos proposers P, acceptors A B C\npropose foo at P\nAccept is late\n\
     task Keep foo from being chosen.\ngoal foo is not chosen for 100ms\nwithin 150ms\n\
@@ -18,7 +20,7 @@ fn at_task(text: &str) -> Session {
 fn told(session: &mut Session, moves: &[Input]) -> String {
     moves.iter().for_each(|input| intervene(session, input.clone()));
     assert_ne!(watch(session), TaskState::Done);
-    let text = session.task().unwrap().explanation;
+    let text = session.story().task().unwrap().explanation;
     session.apply(Command::ReturnToStory).unwrap();
     text
 }
@@ -46,7 +48,12 @@ fn the_first_mistake_that_fits_the_moves_and_the_run_is_shown() {
         mistake Alone.\nafter cut off A or B\n\
         mistake Its state.\nafter any crash\nif C is down\nexample crash C";
     let session = &mut at_task(&[ACCEPTS, mistakes].concat());
-    let message = session.scene().messages.iter().find(|it| it.name.to == NodeId(3)).unwrap().name;
+    let message = describe::scene(session.timeline())
+        .messages
+        .iter()
+        .find(|it| it.name.to == NodeId(3))
+        .unwrap()
+        .name;
     for (moves, ending) in [
         (vec![crash(1), crash(0)], "You crashed A and P. In order."),
         (vec![crash(0), crash(1)], "was chosen."),
@@ -65,7 +72,7 @@ fn the_first_mistake_that_fits_the_moves_and_the_run_is_shown() {
 fn a_message_is_named_as_the_picture_of_the_task_names_it() {
     for (line, has_ballot) in [("task", true), ("hide ballots\ntask", false)] {
         let session = &mut at_task(&ACCEPTS.replace("task", line));
-        let message = session.scene().messages[0].name;
+        let message = describe::scene(session.timeline()).messages[0].name;
         let text = told(session, &[Input::Drop { message }]);
         assert_eq!(text.contains('1'), has_ballot, "{text}");
     }
@@ -105,7 +112,7 @@ fn a_knob_offers_its_values_and_a_mistake_can_name_one() {
         using pre_vote\nwithin 20ms\nsolution set pre_vote = on\nmistake It counts up.\n";
     for clue in ["after no move", "after set pre_vote = off", "without set pre_vote = 1 to 1"] {
         let session = &mut at_task(&[start, clue].concat());
-        assert_eq!(open_task::slider(session).unwrap().buttons, ["off", "on"]);
+        assert_eq!(session.story().slider().unwrap().buttons, ["off", "on"]);
         open_task::slide(session, 1).unwrap();
         assert_eq!(watch(session), TaskState::Done);
         open_task::slide(session, 0).unwrap();
@@ -118,7 +125,7 @@ fn menus_have_the_requests_of_mistakes_and_half_a_solution_is_no_mistake() {
     let text = "raft A B C\nA times out\ntask Read a 2.\ngoal the answer is 2\nwithin 80ms\n\
         solution\nwrite x=2\nread x\nmistake No read.\nwithout read x\nexample write x=1";
     let session = &mut at_task(text);
-    let mut actions = session.node_panel(NodeId(0)).unwrap().actions;
+    let mut actions = describe::node_panel(session.timeline(), NodeId(0)).unwrap().actions;
     open_task::narrow_actions(session, NodeId(0), &mut actions);
     actions.retain(|action| matches!(action.input, Input::Request { .. }));
     assert!(actions.len() == 3 && actions.is_sorted_by_key(|it| &it.label), "{actions:?}");
@@ -135,7 +142,7 @@ fn a_reader_may_go_on_in_their_own_way_if_the_task_has_stages() {
         let session = &mut at_task(text);
         intervene(session, crash(2));
         assert_eq!(watch(session), TaskState::NotYet);
-        assert_eq!(session.task().unwrap().may_go_on, may_go_on);
+        assert_eq!(session.story().task().unwrap().may_go_on, may_go_on);
     }
 }
 
@@ -145,7 +152,7 @@ fn a_first_move_that_no_mistake_fits_gets_no_verdict() {
     for (node, is_halfway) in [(0, true), (2, false)] {
         intervene(session, crash(node));
         watch(session);
-        let task = session.task().unwrap();
+        let task = session.story().task().unwrap();
         assert_eq!([task.is_halfway, task.hint.is_empty()], [is_halfway; 2]);
     }
 }
@@ -158,7 +165,9 @@ fn the_first_moves_of_a_solution_that_is_not_listed_are_no_mistake() {
          solution\ncut off n3\nwrite x=2 at n1\nwait 25ms\nread x at n3\n\
          mistake Nobody has read.\nwithout read x at n1 or n2 or n3\nexample write x=2 at n1",
     );
-    let write = script::plan(session.scenario().script().unwrap()).mistakes[0][0].1.clone();
+    let write = script::plan(saved::scenario(session.timeline()).script().unwrap()).mistakes[0][0]
+        .1
+        .clone();
     let wall = |side: [u32; 2]| Input::cut(&[side.map(NodeId).into()]);
     for (moves, ending) in [
         (vec![wall([1, 0])], "next move."),
@@ -202,7 +211,7 @@ fn a_solution_is_shown_as_instructions_with_its_waits() {
     let session = &mut at_task(STAGES);
     session.turn_page(true).unwrap();
     assert_eq!(watch(session), TaskState::Done);
-    let text = session.task().unwrap().shown_moves.unwrap();
+    let text = session.story().task().unwrap().shown_moves.unwrap();
     assert!(text.starts_with("Let the timer run out at A. Wait "), "{text}");
     assert!(text.ends_with("ms. Let the timer run out at C."), "{text}");
 }
@@ -221,7 +230,7 @@ fn a_wrong_answer_has_its_own_explanation() {
         for _ in 0..200 {
             session.tick(16.0);
         }
-        let question = session.story().unwrap().steps.remove(0).question.unwrap();
+        let question = session.story().view().unwrap().steps.remove(0).question.unwrap();
         assert_eq!(question.outcome, Some((0, reason.to_owned())));
     }
 }

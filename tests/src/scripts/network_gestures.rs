@@ -7,7 +7,7 @@ use faultline_kernel::NodeId;
 use faultline_lab::moves::Reaction::{Complete, Partial, Wrong};
 use faultline_lab::moves::{self, Reaction};
 use faultline_lab::results::story_result;
-use faultline_lab::{Command, Input, Session, TaskState, Time, playground};
+use faultline_lab::{Command, DisplayState, Input, Session, TaskState, Time, describe, playground};
 
 const LEADER: &str = "raft A B C D E\nA times out\n";
 
@@ -74,10 +74,16 @@ fn a_gesture_with_several_inputs_is_one_move_also_in_a_receipt() {
          using partitions, crashes\nwithin 4 moves\nsolution crash A"
     ));
     let mut session = at_step(&scenario, 0);
-    let left = |session: &Session| session.task().unwrap().interventions_left;
-    let links = session.scene().cut_links;
+    let left = |session: &Session| session.story().task().unwrap().interventions_left;
+    let links = describe::scene(session.timeline()).cut_links;
     end_partition(&mut session);
-    assert_eq!((session.scene().sides.len(), session.scene().cut_links), (0, links));
+    assert_eq!(
+        (
+            describe::scene(session.timeline()).sides.len(),
+            describe::scene(session.timeline()).cut_links
+        ),
+        (0, links)
+    );
     assert_eq!(left(&session), Some(3));
     gesture(&mut session, vec![cut_link(b"AB", true), cut_link(b"AC", true)]);
     assert_eq!(left(&session), Some(2));
@@ -96,7 +102,9 @@ fn the_journal_says_how_the_reader_has_changed_the_sides() {
     let mut session = open(&sandbox("raft"));
     session.apply(Command::RunTo(Time(100_000))).unwrap();
     settle(&mut session);
-    let last_line = |session: &Session| playground::journal_of(session).pop().unwrap().text;
+    let last_line = |session: &Session| {
+        playground::journal_of(session, &DisplayState::default()).pop().unwrap().text
+    };
     intervene(&mut session, cut_link(b"BC", false));
     for (given, line) in [
         ("CD", "You cut n3 and n4 off from the others."),

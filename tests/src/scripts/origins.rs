@@ -7,7 +7,7 @@ use crate::support::random_commands::open;
 use faultline_lab::course::CourseFile;
 use faultline_lab::playground::start_scene;
 use faultline_lab::script::{self, RemarkKind};
-use faultline_lab::{Command, Input, NodeId, Scenario, ScenarioFile, Time};
+use faultline_lab::{Command, Input, NodeId, Scenario, ScenarioFile, Time, saved};
 use faultline_lab::{library, library_scenario, link, protocols};
 
 const SECOND: Time = Time(1_000_000);
@@ -32,7 +32,7 @@ fn every_playground_is_a_start_and_five_minutes_of_it_fit() {
             session.apply(Command::Play).expect("it can play");
             (0..60).for_each(|_| _ = session.tick(50.0));
             execute(&mut session, Command::Intervene(Input::request(NodeId(0), None)));
-            text = format!("{text}at {}us request at n1\n", session.moment().time.0);
+            text = format!("{text}at {}us request at n1\n", session.timeline().moment().time.0);
         }
         assert_eq!(script::play(&text).error(), None, "{id}");
     });
@@ -61,7 +61,7 @@ fn a_pasted_link_gives_the_branch_that_it_shows() {
             execute(&mut session, Command::StepForward);
             execute(&mut session, Command::Intervene(Input::Crash { node }));
         }
-        let shared = session.scenario_for_link();
+        let shared = saved::scenario_for_link(session.timeline());
         let wanted = events(&shared.current_branch().expect("it is sound"), SECOND);
         for fragment in [link::encode(&shared), link::shortest(&shared)] {
             let text = format!("from https://example.org/lab/#{fragment}\nexpect n2 n3 are down");

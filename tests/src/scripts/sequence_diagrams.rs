@@ -5,7 +5,7 @@ use super::holds;
 use faultline_lab::drawing::{StoryDrawing, StoryOptions, StoryViewKind, Theme};
 use faultline_lab::picture::Figures;
 use faultline_lab::picture::{Picture, Point, Rect, Shape, Subject};
-use faultline_lab::{HeadlessRun, NodeId, Scenario, Session};
+use faultline_lab::{DisplayState, HeadlessRun, NodeId, Scenario, Session, describe};
 
 const LAPTOP: Point = Point::new(900.0, 520.0);
 const PHONE: Point = Point::new(390.0, 480.0);
@@ -116,14 +116,16 @@ fn what_is_hidden_or_comes_before_begin_is_left_out() {
 #[test]
 fn the_view_grows_step_by_step_and_its_nodes_stay() {
     let scenario = script("raft A B C;view sequence;A times out;> A leads.;crash A");
-    let [first, second] = [0, 1].map(|step| at_step(&scenario, step).picture(LAPTOP));
+    let [first, second] = [0, 1].map(|step| describe::picture(&at_step(&scenario, step), LAPTOP));
     let later = places(&second);
     assert!(places(&first).iter().all(|place| later.contains(place)), "{later:?}");
     let has_crash = |picture: &Picture| drawn(picture.clone()).contains(&"crashed".to_owned());
     assert_eq!([&first, &second].map(has_crash), [false, true]);
     assert!(second.marks.iter().any(|mark| mark.subject == Subject::Node(NodeId(2))));
     assert!(
-        at_step(&scenario, 1).figure_table(Figures::ALL).concat().contains(&"crashed".to_owned())
+        describe::figure_table(&at_step(&scenario, 1), &DisplayState::default(), Figures::ALL)
+            .concat()
+            .contains(&"crashed".to_owned())
     );
 }
 
@@ -131,7 +133,7 @@ fn the_view_grows_step_by_step_and_its_nodes_stay() {
 fn on_a_phone_the_view_follows_the_step_and_no_text_is_covered() {
     let writes: String = (1..=8).map(|value| format!("write x={value};")).collect();
     let scenario = script(&format!("raft A B C;view sequence;A times out;{writes}crash B"));
-    let picture = at_step(&scenario, 0).picture(PHONE);
+    let picture = describe::picture(&at_step(&scenario, 0), PHONE);
     let texts = places(&picture);
     let has = |wanted: &str| texts.iter().any(|(_, text)| text.starts_with(wanted));
     assert!(has("crashed") && !has("candidate"), "{texts:?}");
@@ -145,7 +147,7 @@ fn on_a_phone_the_view_follows_the_step_and_no_text_is_covered() {
 #[test]
 fn a_label_touches_an_arrow_of_its_own() {
     let scenario = script("paxos proposers P, acceptors A B C;view sequence;propose foo at P");
-    let picture = at_step(&scenario, 0).picture(LAPTOP);
+    let picture = describe::picture(&at_step(&scenario, 0), LAPTOP);
     let links = || picture.marks.iter().filter(|mark| matches!(mark.subject, Subject::Link(..)));
     let mut count = 0;
     for label in links() {
@@ -164,7 +166,7 @@ fn a_label_touches_an_arrow_of_its_own() {
 #[test]
 fn too_many_lanes_give_the_graph_and_a_sentence() {
     let scenario = script("gossip 60;view sequence;spread a rumour at n1;round");
-    let texts = drawn(at_step(&scenario, 0).picture(LAPTOP));
+    let texts = drawn(describe::picture(&at_step(&scenario, 0), LAPTOP));
     assert!(texts.iter().any(|text| text.starts_with("No space for 60 lanes")), "{texts:?}");
 }
 
@@ -175,7 +177,7 @@ fn every_protocol_can_be_shown_as_a_sequence_diagram() {
         let mut session = session_at(scenario, faultline_lab::Time(400_000));
         session.set_focus("sequence");
         for size in [PHONE, Point::new(1_400.0, 900.0)] {
-            let picture = session.picture(size);
+            let picture = describe::picture(&session, size);
             let texts = places(&picture);
             let is_refused = texts.iter().any(|(_, text)| text.starts_with("No space for"));
             assert!(picture.has_lanes || is_refused, "{}", about.id);
@@ -210,7 +212,7 @@ fn a_long_state_loses_whole_words() {
 fn picture(lines: &str, size: Point) -> Picture {
     let mut session = at_step(&script(lines), 0);
     session.set_focus("sequence");
-    session.picture(size)
+    describe::picture(&session, size)
 }
 
 #[test]
@@ -339,7 +341,7 @@ fn a_story_that_begins_with_its_violation_states_the_broken_rule() {
     ] {
         let is_stated = |text: &str| text.contains("roken") && text.contains(rule);
         for size in [LAPTOP, PHONE] {
-            let picture = at_step(&script(lines), 0).picture(size);
+            let picture = describe::picture(&at_step(&script(lines), 0), size);
             let marks = |subject| picture.marks.iter().filter(move |mark| mark.subject == subject);
             let premise = marks(Subject::Premise).flat_map(|mark| &mark.shapes);
             let premise: String = premise

@@ -4,7 +4,7 @@ use super::stories::at_step;
 use super::{holds, only_remark};
 use faultline_lab::picture::{Point, Shape, Subject};
 use faultline_lab::script::{self, RemarkKind};
-use faultline_lab::{Command, Scenario, link};
+use faultline_lab::{Command, Scenario, describe, link, saved};
 
 const RAFT: &str = "raft A B C\nA times out\nwrite x=1\n  AppendEntries to C is lost\n";
 const SIZE: Point = Point::new(900.0, 520.0);
@@ -18,13 +18,13 @@ fn a_story_opens_and_starts_again_at_begin_also_from_a_link_to_a_later_moment() 
     let begin = scenario.story_begin().expect("it has a set-up");
     assert_eq!(scenario.open_us, Some(begin));
 
-    let later = at_step(&scenario, 1).scenario();
+    let later = saved::scenario(at_step(&scenario, 1).timeline());
     let linked = link::decode(&link::encode(&later)).expect("it was just written");
     assert_eq!(Scenario::from_json(&linked.to_json()).map(|it| it.story_begin()), Ok(Some(begin)));
     let mut session = at_step(&linked, 1);
     session.apply(Command::Start).expect("it is always possible");
     while session.work(100_000) {}
-    assert_eq!(session.moment().time, begin);
+    assert_eq!(session.timeline().moment().time, begin);
 }
 
 #[test]
@@ -32,7 +32,7 @@ fn the_pictures_leave_out_what_was_over_before_begin() {
     for view in ["graph", "clients"] {
         let texts = |begin: &str| {
             let text = format!("{RAFT}view {view}\n{begin}\ncrash C\n> Look.");
-            format!("{:?}", at_step(&holds(&text), 0).picture(SIZE).marks)
+            format!("{:?}", describe::picture(&at_step(&holds(&text), 0), SIZE).marks)
         };
         assert!(texts("").contains("done\"") && !texts("begin").contains("done\""), "{view}");
     }
@@ -44,7 +44,7 @@ fn details_put_what_a_message_says_beside_what_its_receiver_has() {
     let story = format!("> Brief.\nshow {parts}\n> Detailed.\nhide {parts}\n> Brief again.");
     let scenario = holds(&format!("{RAFT}C times out\n  RequestVote is late\n{story}"));
     for step in 0..3 {
-        let marks = format!("{:?}", at_step(&scenario, step).picture(SIZE).marks);
+        let marks = format!("{:?}", describe::picture(&at_step(&scenario, step), SIZE).marks);
         for text in ["My last: term 1, index 1", "term 1, index 2"] {
             assert_eq!(marks.contains(text), step == 1, "{text} in step {step}");
         }
@@ -70,7 +70,7 @@ fn what_the_author_points_at_replaces_what_the_caption_names() {
         let pointer = scenario.pointer(0).expect(lines);
         assert_eq!(pointer.on, targets, "{lines}");
         assert_eq!(pointer.words.as_deref(), words, "{lines}");
-        assert_eq!(at_step(&scenario, 0).target_warnings(SIZE), [""; 0], "{lines}");
+        assert_eq!(describe::target_warnings(&at_step(&scenario, 0), SIZE), [""; 0], "{lines}");
     }
     assert_eq!(holds(&[RAFT, "> A writes.\npoint at nothing"].concat()).pointer(0), None);
 }
@@ -130,7 +130,7 @@ fn in_a_tour_no_node_moves_when_logs_or_rules_appear() {
     );
     scenario.staging.is_in_tour = true;
     let [first, with_logs, with_rules] = [0, 1, 2].map(|step| {
-        let picture = at_step(&scenario, step).picture(Point::new(910.0, 740.0));
+        let picture = describe::picture(&at_step(&scenario, step), Point::new(910.0, 740.0));
         let nodes = picture.marks.iter().filter(|mark| matches!(mark.subject, Subject::Node(_)));
         let outline = |shape: &Shape| if let Shape::Box(it, ..) = shape { Some(*it) } else { None };
         Vec::from_iter(nodes.filter_map(|mark| mark.shapes.iter().find_map(outline)))

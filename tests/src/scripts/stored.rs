@@ -2,7 +2,7 @@
 
 use super::holds;
 use faultline_lab::course::CourseFile;
-use faultline_lab::{Command, Scenario, ScenarioFile, Session, link, script};
+use faultline_lab::{Command, Scenario, ScenarioFile, Session, link, saved, script};
 
 const CLEAN: &str = "paxos proposers P1 P2, acceptors A B C
 propose foo at P1 in ballot 3.1
@@ -58,15 +58,20 @@ fn a_link_carries_the_text_and_its_moment_but_not_the_inputs() {
     let mut session = Session::open(holds(CLEAN)).expect("it was accepted");
     session.apply(Command::RunTo(holds(CLEAN).steps[0].at_us)).expect("it can be played");
     while session.work(100_000) {}
-    for fragment in [script::link(CLEAN), link::encode(&holds(CLEAN)), session.fragment()] {
+    for fragment in
+        [script::link(CLEAN), link::encode(&holds(CLEAN)), saved::fragment(session.timeline())]
+    {
         assert!(fragment.len() < 400 && fragment.ends_with("&p=paxos"), "{fragment}");
         assert_eq!(script::in_link(&fragment).as_deref(), Some(CLEAN));
         assert_same_story(&link::decode(&fragment).expect("it is sound"), &fragment);
     }
-    let opened = link::decode(&session.fragment()).expect("it is sound");
+    let opened = link::decode(&saved::fragment(session.timeline())).expect("it is sound");
     let mut again = Session::open(opened).expect("it was accepted");
     while again.work(100_000) {}
-    assert_eq!((again.moment(), again.notice()), (session.moment(), None));
+    assert_eq!(
+        (again.timeline().moment(), again.timeline().notice()),
+        (session.timeline().moment(), None)
+    );
 }
 
 #[test]

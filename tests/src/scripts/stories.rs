@@ -4,7 +4,7 @@ use super::{holds, run};
 use faultline_lab::drawing::{Medium, steps_as_json};
 use faultline_lab::picture::Point;
 use faultline_lab::results::story_result;
-use faultline_lab::{Command, Input, NodeId, Scenario, Session, script};
+use faultline_lab::{Command, Input, NodeId, Scenario, Session, describe, script};
 
 pub(super) fn at_step(scenario: &Scenario, step: usize) -> Session {
     let mut session = Session::open(scenario.clone()).expect("it was accepted");
@@ -20,7 +20,8 @@ fn all_that_a_caption_emphasises_is_in_its_picture() {
     for (name, text) in script::examples().iter().filter(|(name, _)| name.contains('/')) {
         let scenario = holds(text);
         for step in 0..scenario.steps.len() {
-            let warnings = at_step(&scenario, step).target_warnings(Point::new(900.0, 520.0));
+            let warnings =
+                describe::target_warnings(&at_step(&scenario, step), Point::new(900.0, 520.0));
             assert_eq!(warnings, [""; 0], "{name}, step {}", step + 1);
         }
     }
@@ -117,7 +118,9 @@ fn hidden_parts_are_not_drawn_until_they_are_shown() {
         "raft A B C\nhide terms, logs and timers\nA times out\nwrite x=1\n> One.\n\
          show terms and logs\n> Two.",
     );
-    let drawn = |step| format!("{:?}", at_step(&scenario, step).picture(Point::new(900.0, 520.0)));
+    let drawn = |step| {
+        format!("{:?}", describe::picture(&at_step(&scenario, step), Point::new(900.0, 520.0)))
+    };
     let (hidden, shown) = (drawn(0), drawn(1));
     assert!(!hidden.contains("term 1") && !hidden.contains("\"x=1\""));
     assert!(shown.contains("term 1") && shown.contains("\"x=1\""));

@@ -7,7 +7,7 @@ use crate::support::random_commands::open;
 use crate::support::random_script::random_script;
 use crate::support::random_timed_script::random_timed_script;
 use faultline_lab::script::{self, RemarkKind};
-use faultline_lab::{Command, HeadlessRun, Input, NodeId, Scenario, Session, Time};
+use faultline_lab::{Command, HeadlessRun, Input, NodeId, Scenario, Session, Time, saved};
 use faultline_sim::EventKind;
 
 const ELECTION: &str = "raft A B C\nA times out\n";
@@ -33,7 +33,7 @@ fn an_action_interrupts_a_line_and_starts_the_timers_as_a_reader_does() {
         execute(&mut session, Command::RunTo(Time(400_000)));
         execute(&mut session, Command::SeekTime(Time(us)));
         execute(&mut session, Command::Intervene(Input::Crash { node: NodeId(0) }));
-        let by_hand = session.scenario().current_branch().expect("it is sound");
+        let by_hand = saved::scenario(session.timeline()).current_branch().expect("it is sound");
         let start = String::from_iter(text.split_inclusive('\n').take(lines));
         let written = holds(&format!("{start}at {us}us crash A\nat 2s\nexpect a leader"));
         assert_eq!(events(&written, Time(2_000_000)), events(&by_hand, Time(2_000_000)), "{us}");

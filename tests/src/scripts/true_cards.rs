@@ -2,12 +2,13 @@
 
 use super::given_names::drawn;
 use super::true_pictures::{assert_shows, end_of};
+use faultline_lab::describe;
 use faultline_lab::drawing::STAGE_SIZE;
 use faultline_lab::picture::{Colour, Shape, Subject};
 
 /// The colours of the lines and outlines of some marks at the end of a script.
 fn line_colours(lines: &str, is_wanted: fn(Subject) -> bool) -> Vec<Colour> {
-    let marks = end_of(lines).picture(STAGE_SIZE).marks.into_iter();
+    let marks = describe::picture(&end_of(lines), STAGE_SIZE).marks.into_iter();
     let colour = |shape| match shape {
         Shape::Path(_, paint) | Shape::Box(_, _, paint) => paint.stroke.map(|(colour, _)| colour),
         _ => None,
@@ -43,7 +44,7 @@ fn the_links_that_are_left_stand_out_once_one_is_cut() {
 fn the_bar_of_a_server_that_loses_keys_gets_shorter() {
     let start = "partitioning R A B C D E;set first = 3;set keys = 12;set rule = ring;view keys";
     let first_bar = |lines: &str| {
-        let marks = end_of(lines).picture(STAGE_SIZE).marks;
+        let marks = describe::picture(&end_of(lines), STAGE_SIZE).marks;
         let title = |it: &Shape| matches!(it, Shape::Text(_, text, ..) if text.starts_with("Keys"));
         let mut chart = marks.into_iter().flat_map(|it| it.shapes).skip_while(|it| !title(it));
         let bar = chart.find_map(|it| if let Shape::Box(bar, ..) = it { Some(bar) } else { None });
@@ -57,7 +58,7 @@ fn the_bar_of_a_server_that_loses_keys_gets_shorter() {
 fn the_pieces_that_a_peer_has_sent_still_count_after_its_crash() {
     let start = "bittorrent 5;set pieces = 4;seed 4;view swarm;wait until n2 n3 n4 have the file";
     let title = |lines: &str| {
-        let texts = drawn(end_of(lines).picture(STAGE_SIZE));
+        let texts = drawn(describe::picture(&end_of(lines), STAGE_SIZE));
         texts.into_iter().find(|text| text.ends_with("by others")).expect("the table has a title")
     };
     assert_eq!(title(&format!("{start};crash n2 n3")), title(start));
@@ -73,7 +74,8 @@ fn a_card_counts_the_rows_for_which_it_has_no_line() {
 fn timestamps_that_differ_do_not_read_alike() {
     let close = "n2: clock 100ms behind;write a=blue at n1;n1 syncs with n2;write a=green at n2";
     for lines in [close, "wait 2s;write a=blue at n1;write a=green at n2"] {
-        let mut times = drawn(end_of(&format!("antientropy 2;{lines}")).picture(STAGE_SIZE));
+        let mut times =
+            drawn(describe::picture(&end_of(&format!("antientropy 2;{lines}")), STAGE_SIZE));
         times.retain(|text| text.ends_with(" ms") && text.split(' ').count() == 2);
         assert!(times.len() == 2 && times[0] != times[1], "{times:?}");
     }
@@ -82,6 +84,6 @@ fn timestamps_that_differ_do_not_read_alike() {
 #[test]
 fn a_company_that_may_give_up_shows_its_timer_while_it_waits() {
     let session = end_of("2pc 4;set give_up;at 5ms book at n1;  Commit to n3 is lost;at 45ms");
-    let texts = drawn(session.picture(STAGE_SIZE));
+    let texts = drawn(describe::picture(&session, STAGE_SIZE));
     assert_eq!(texts.iter().filter(|text| *text == "gives up in").count(), 1, "{texts:?}");
 }

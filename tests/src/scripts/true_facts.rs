@@ -3,8 +3,8 @@
 use super::given_names::{drawn, session_at};
 use super::holds;
 use faultline_lab::drawing::STAGE_SIZE;
-use faultline_lab::picture::{Colour, Shape, Subject};
-use faultline_lab::{Session, playground};
+use faultline_lab::picture::{Colour, Figures, Shape, Subject};
+use faultline_lab::{DisplayState, Session, describe, playground};
 
 /// The end of a script, whose lines are separated by semicolons, as a playground shows it.
 #[track_caller]
@@ -21,8 +21,8 @@ fn end_of(lines: &str, view: &'static str) -> Session {
 #[track_caller]
 fn assert_says(lines: &str, view: &'static str, wanted: &[&str], unwanted: &[&str]) {
     let session = end_of(lines, view);
-    let texts = drawn(session.picture(STAGE_SIZE)).join(" ")
-        + &playground::narration_of(&session).expect("it has a playground").text();
+    let texts = drawn(describe::picture(&session, STAGE_SIZE)).join(" ")
+        + &playground::narration_of(&session, None).expect("it has a playground").text();
     assert!(wanted.iter().all(|text| texts.contains(text)), "{lines}: {texts}");
     assert!(!unwanted.iter().any(|text| texts.contains(text)), "{lines}: {texts}");
 }
@@ -30,7 +30,7 @@ fn assert_says(lines: &str, view: &'static str, wanted: &[&str], unwanted: &[&st
 /// For each text with this part, whether it is drawn as a warning.
 #[track_caller]
 fn warnings(lines: &str, part: &str) -> Vec<bool> {
-    let marks = end_of(lines, "").picture(STAGE_SIZE).marks;
+    let marks = describe::picture(&end_of(lines, ""), STAGE_SIZE).marks;
     let is_warning = |shape| match shape {
         Shape::Text(_, text, _, colour) if text.contains(part) => Some(colour == Colour::Warning),
         _ => None,
@@ -140,11 +140,12 @@ fn a_wrong_read_leaves_no_mark_on_the_right_one_after_it() {
     let then_right =
         format!("{fooled};read x at Ann;  reply from C is lost;expect the answer is 1");
     let look = |lines| {
-        let mut session = end_of(lines, "");
-        let said = playground::point_at_narration(&mut session)
+        let session = end_of(lines, "");
+        let mut display = DisplayState::default();
+        let said = playground::point_at_narration(&session, &mut display)
             .and_then(|it| it.explanation)
             .expect("it is told");
-        let marks = session.picture(STAGE_SIZE).marks;
+        let marks = describe::picture_with(&session, &display, Figures::ALL, STAGE_SIZE).marks;
         let count = marks.iter().filter(|mark| mark.subject == Subject::Violation).count();
         (said.text.starts_with("Earlier"), said.short.is_some(), count)
     };

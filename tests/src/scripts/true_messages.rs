@@ -5,7 +5,7 @@ use super::holds;
 use crate::support::reading::{self, intervene, watch};
 use faultline_lab::drawing::{StoryDrawing, StoryOptions, Theme};
 use faultline_lab::picture::{Colour, Paint, Picture, Point, Shape, Subject};
-use faultline_lab::{Input, NodeId, Scenario, Session};
+use faultline_lab::{Input, NodeId, Scenario, Session, describe};
 
 const STAGE: Point = Point::new(840.0, 500.0);
 const MARKER_WAITS: &str = "chandy-lamport P Q;Q sends 7 to P;  money is late;P starts a snapshot";
@@ -24,7 +24,7 @@ fn at_step(scenario: &Scenario, step: usize) -> Session {
 fn picture(lines: &str, view: &str) -> Picture {
     let mut session = at_step(&script(lines), 0);
     session.set_focus(view);
-    session.picture(Point::new(1_600.0, 500.0))
+    describe::picture(&session, Point::new(1_600.0, 500.0))
 }
 
 fn strip(scenario: &Scenario) -> String {
@@ -42,7 +42,7 @@ fn a_second_answer_to_an_earlier_request_does_not_end_the_next_one() {
     );
     let texts = strip(&story);
     assert!(texts.contains("write y=5|wait") && !texts.contains("done"), "{texts}");
-    assert_eq!(at_step(&story, 0).latest_requests(1)[0].answer, "");
+    assert_eq!(describe::latest_requests(at_step(&story, 0).timeline(), 1)[0].answer, "");
 }
 
 #[test]
@@ -93,9 +93,9 @@ fn a_step_shows_the_message_that_caused_its_last_change() {
 #[test]
 fn equal_messages_that_a_step_names_share_a_label_and_are_not_missed() {
     let session = at_step(&script("raft A B C D;A times out;  RequestVote is lost"), 0);
-    let texts = drawn(session.picture(STAGE));
+    let texts = drawn(describe::picture(&session, STAGE));
     assert_eq!(texts.iter().filter(|text| text.starts_with("lost")).count(), 1, "{texts:?}");
-    assert_eq!(session.target_warnings(STAGE), [""; 0]);
+    assert_eq!(describe::target_warnings(&session, STAGE), [""; 0]);
 }
 
 #[test]
@@ -106,7 +106,7 @@ fn a_live_step_has_the_messages_of_its_panel_in_a_strip() {
     );
     let printed = strip(&story);
     for (step, lost) in ["lost: Accept 1: red", "lost: Accept 2: blue"].into_iter().enumerate() {
-        let live = drawn(at_step(&story, step).picture(STAGE)).join("|");
+        let live = drawn(describe::picture(&at_step(&story, step), STAGE)).join("|");
         assert!(live.contains(lost) && printed.contains(&live), "{live}\n{printed}");
     }
 }
@@ -130,7 +130,7 @@ fn a_message_from_before_a_cut_is_not_drawn_across_it() {
 #[test]
 fn a_lost_a_late_and_a_delivered_message_on_one_link_have_their_own_lines() {
     let text = include_str!("../../../examples/scripts/raft/unreliable-network.txt");
-    let marks = at_step(&holds(text), 1).picture(STAGE).marks.into_iter();
+    let marks = describe::picture(&at_step(&holds(text), 1), STAGE).marks.into_iter();
     let traffic = marks.filter(|it| matches!(it.subject, Subject::Link(..) | Subject::Message(_)));
     let (mut crosses, mut arrows) = (Vec::new(), Vec::new());
     for shape in traffic.flat_map(|mark| mark.shapes) {
@@ -163,8 +163,8 @@ fn beside_an_explained_mistake_no_callout_speaks_of_later_writes() {
         intervene(session, Input::Crash { node });
     }
     watch(session);
-    assert!(session.task().unwrap().explanation.ends_with("Its copy counts."));
-    let texts = drawn(session.picture(Point::new(900.0, 700.0))).join("|");
+    assert!(session.story().task().unwrap().explanation.ends_with("Its copy counts."));
+    let texts = drawn(describe::picture(session, Point::new(900.0, 700.0))).join("|");
     assert!(!texts.contains("reaches"), "{texts}");
 }
 

@@ -7,7 +7,7 @@ use faultline_kernel::Value;
 use faultline_lab::drawing::STAGE_SIZE;
 use faultline_lab::metrics::measure;
 use faultline_lab::picture::Figures;
-use faultline_lab::{Scenario, Session, Time, library_scenario};
+use faultline_lab::{DisplayState, Scenario, Session, Time, describe, library_scenario};
 use faultline_protocols::balancer::Policy;
 use faultline_sim::EventKind;
 
@@ -21,7 +21,10 @@ fn in_view(view: &str, lines: &str) -> Session {
 
 /// The heights of the bars in a figure.
 fn bars(session: &Session) -> Vec<u32> {
-    session.figure_table(Figures::ALL).iter().filter_map(|row| row.get(1)?.parse().ok()).collect()
+    describe::figure_table(session, &DisplayState::default(), Figures::ALL)
+        .iter()
+        .filter_map(|row| row.get(1)?.parse().ok())
+        .collect()
 }
 
 fn metric(scenario: &Scenario, until: Time, id: &str) -> f64 {
@@ -106,9 +109,9 @@ fn no_view_quotes_a_timeout_that_has_not_passed() {
         "bully A B C;set watch_ms = 777;A starts an election;crash A;C suspects A",
     ] {
         let mut session = end_of(lines);
-        for (view, _) in session.focuses() {
+        for (view, _) in describe::focuses(session.timeline()) {
             session.set_focus(view);
-            let texts = drawn(session.picture(STAGE_SIZE)).join("|");
+            let texts = drawn(describe::picture(&session, STAGE_SIZE)).join("|");
             assert!(!texts.contains("777"), "{lines}, {view}: {texts}");
         }
     }
@@ -127,9 +130,12 @@ fn a_rumour_that_is_on_its_way_is_still_being_spread() {
 #[test]
 fn a_count_of_replies_is_not_called_a_count_of_copies() {
     let paxos = end_of("paxos proposers P, acceptors A B C;propose red at P;  Accepted is late");
-    assert!(drawn(paxos.picture(STAGE_SIZE)).contains(&"acceptances, 2\u{a0}needed".to_owned()));
+    assert!(
+        drawn(describe::picture(&paxos, STAGE_SIZE))
+            .contains(&"acceptances, 2\u{a0}needed".to_owned())
+    );
     let raft = end_of("raft A B C;A times out;write x=1;  AppendEntries reply is late");
-    let picture = raft.picture(STAGE_SIZE);
+    let picture = describe::picture(&raft, STAGE_SIZE);
     let seats = faultline_lab::picture::animation::whereabouts(&picture);
     assert!(drawn(picture).contains(&"confirmed, 2\u{a0}needed".to_owned()));
     assert_eq!(seats.iter().filter(|it| it.is_vote).count(), 0, "the copies are not confirmed");

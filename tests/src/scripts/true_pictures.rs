@@ -5,7 +5,7 @@ use faultline_lab::drawing::{STAGE_SIZE, StoryDrawing, StoryOptions, Theme};
 use faultline_lab::lower_views::{self, TableCell};
 use faultline_lab::picture::Figures;
 use faultline_lab::picture::Shape;
-use faultline_lab::{Session, library_scenario, playground, script};
+use faultline_lab::{DisplayState, Session, describe, library_scenario, playground, script};
 
 /// The end of a script, whose lines are separated by semicolons.
 pub(super) fn end_of(lines: &str) -> Session {
@@ -38,7 +38,7 @@ fn the_entries_of_a_crashed_server_stay_as_it_last_knew_them() {
         );
         for view in ["graph", "overview", "logs"] {
             session.set_focus(view);
-            let table = session.figure_table(Figures::ALL);
+            let table = describe::figure_table(&session, &DisplayState::default(), Figures::ALL);
             let own = table.iter().find(|it| it[0].starts_with(["A", "B", "C"][row])).expect(view);
             let own = own.join("|");
             let (_, look) = own.split_once("x=1").expect(&own);
@@ -69,7 +69,7 @@ fn a_node_that_holds_a_deleted_value_is_out_of_date() {
 #[test]
 fn named_participants_have_neutral_signs_and_words() {
     let look = |lines| {
-        let picture = end_of(lines).picture(STAGE_SIZE);
+        let picture = describe::picture(&end_of(lines), STAGE_SIZE);
         let shapes = picture.marks.iter().flat_map(|mark| &mark.shapes);
         let signs = shapes
             .filter_map(|it| if let Shape::Sign(_, sign, _) = it { Some(*sign) } else { None });
@@ -87,7 +87,7 @@ fn named_participants_have_neutral_signs_and_words() {
 #[test]
 fn a_set_of_servers_has_their_names_and_a_value_that_looks_like_an_id_stays() {
     let removed = end_of("raft Oslo Rome Lima;Oslo times out;remove Rome");
-    assert!(drawn(removed.picture(STAGE_SIZE)).iter().any(|text| text == "Oslo, Lima"));
+    assert!(drawn(describe::picture(&removed, STAGE_SIZE)).iter().any(|text| text == "Oslo, Lima"));
     assert!(!all_texts(&removed).concat().contains("1,3"));
     assert_shows(&end_of("raft Oslo Rome Lima;Oslo times out"), "Oslo, Rome, Lima");
     assert_shows(&end_of("raft n1 Rome Lima;n1 times out;remove Rome"), "n1, Lima");
@@ -104,9 +104,9 @@ fn the_initials_of_the_protocols_own_names_give_way_too() {
         "supervision Top Boss X Y",
     ] {
         let mut session = end_of(&format!("{lines};wait 100ms"));
-        for (view, _) in session.focuses() {
+        for (view, _) in describe::focuses(session.timeline()) {
             session.set_focus(view);
-            let texts = drawn(session.picture(STAGE_SIZE)).join(" ");
+            let texts = drawn(describe::picture(&session, STAGE_SIZE)).join(" ");
             assert!(texts.split(' ').all(|word| !["B", "B1"].contains(&word)), "{lines}: {texts}");
         }
     }
@@ -122,7 +122,8 @@ fn two_chosen_values_come_first_and_an_ignored_promise_is_not_called_forgotten()
             "paxos proposers P Q, acceptors A B C;set {knob};propose red at P;  Accept is late;\
              propose blue at Q;{fault};deliver;expect a violation"
         ));
-        let sentences = playground::narration_of(&session).expect("it has a playground").sentences;
+        let sentences =
+            playground::narration_of(&session, None).expect("it has a playground").sentences;
         assert_eq!([sentences[0].id, sentences[1].id], ["two-values", reason]);
     }
 }
@@ -132,7 +133,7 @@ fn after_sixteen_keys_had_to_move_the_picture_does_not_say_that_four_had_to() {
     let story = library_scenario("partitioning", "modulo").expect("it exists");
     assert!(!story.to_json().contains("four had to"));
     let end = story.steps[2].at_us;
-    let texts = drawn(session_at(story, end).picture(STAGE_SIZE)).join("|");
+    let texts = drawn(describe::picture(&session_at(story, end), STAGE_SIZE)).join("|");
     assert!(texts.contains("4 as its share") && !texts.contains("had to"), "{texts}");
 }
 

@@ -2,7 +2,7 @@
 
 use super::assert_same_scenario::assert_same_scenario;
 use faultline_kernel::{KeyedRng, NodeId, RngPurpose, Time};
-use faultline_lab::{Command, Input, Moment, Scenario, Session, Tempo};
+use faultline_lab::{Command, Input, Moment, Scenario, Session, Tempo, describe, saved};
 
 /// How many commands a random session has.
 const COMMANDS_PER_SESSION: u64 = 40;
@@ -19,9 +19,13 @@ pub(crate) fn open(scenario: &Scenario) -> Session {
 
 /// Does what is asked; what is refused must leave everything as it was.
 pub(crate) fn apply(session: &mut Session, command: Command) {
-    let before = session.scenario();
+    let before = saved::scenario(session.timeline());
     if session.apply(command).is_err() {
-        assert_same_scenario(&session.scenario(), &before, "a command was refused");
+        assert_same_scenario(
+            &saved::scenario(session.timeline()),
+            &before,
+            "a command was refused",
+        );
     }
     settle(session);
 }
@@ -41,21 +45,23 @@ fn random_index(rng: &mut KeyedRng, n: usize) -> usize {
 }
 
 fn random_moment(session: &Session, rng: &mut KeyedRng) -> Moment {
-    let end = session.end();
+    let end = session.timeline().end();
     let events = u32::try_from(rng.below(u64::from(end.events) + 3)).expect("few events");
     Moment { events, time: Time(rng.below(end.time.0 + 3)) }
 }
 
 /// Something that a user can do here: to a node, a message, a link or the network.
 pub(crate) fn random_input(session: &Session, rng: &mut KeyedRng) -> Input {
-    let node = NodeId(u32::try_from(rng.below(session.nodes() as u64)).expect("few nodes"));
-    let other = NodeId(u32::try_from(rng.below(session.nodes() as u64)).expect("few nodes"));
-    let messages = session.scene().messages;
+    let node =
+        NodeId(u32::try_from(rng.below(session.timeline().nodes() as u64)).expect("few nodes"));
+    let other =
+        NodeId(u32::try_from(rng.below(session.timeline().nodes() as u64)).expect("few nodes"));
+    let messages = describe::scene(session.timeline()).messages;
     let offered = if rng.chance(500_000) && !messages.is_empty() {
         let message = messages[random_index(rng, messages.len())].name;
-        session.message_panel(&message).map(|panel| panel.actions)
+        describe::message_panel(session.timeline(), &message).map(|panel| panel.actions)
     } else {
-        session.node_panel(node).map(|panel| panel.actions)
+        describe::node_panel(session.timeline(), node).map(|panel| panel.actions)
     };
     let mut acts: Vec<Input> = offered.into_iter().flatten().map(|action| action.input).collect();
     acts.extend([
@@ -79,7 +85,7 @@ pub(crate) fn random_input(session: &Session, rng: &mut KeyedRng) -> Input {
 
 /// Applies one random command.
 fn apply_random_command(session: &mut Session, rng: &mut KeyedRng) {
-    let branches = session.branches();
+    let branches = describe::branches(session.timeline());
     let branch = branches[random_index(rng, branches.len())].id;
     let command = match rng.below(16) {
         0 | 1 => return play(session, 1 + rng.below(6)),

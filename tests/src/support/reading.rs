@@ -18,7 +18,7 @@ pub(crate) fn intervene(session: &mut Session, input: Input) {
 }
 
 pub(crate) fn state(session: &Session) -> TaskState {
-    session.task().unwrap().state
+    session.story().task().unwrap().state
 }
 
 /// Presses *Run and watch* if the task offers that, and returns the outcome.
@@ -29,10 +29,14 @@ pub(crate) fn watch(session: &mut Session) -> TaskState {
     for _ in 0..1_000 {
         session.tick(16.0);
         settle(session);
-        if !session.playing() {
+        if !session.playback().playing() {
             break;
         }
     }
-    assert!(!session.playing(), "the run of “{}” does not stop", session.title());
+    assert!(
+        !session.playback().playing(),
+        "the run of “{}” does not stop",
+        session.timeline().title()
+    );
     state(session)
 }

@@ -30,7 +30,7 @@ pub(crate) enum Effect {
 impl SettingChange {
     /// These inputs at the current moment.
     pub(crate) fn from_now_on(session: &Session, headline: String, inputs: Vec<Input>) -> Self {
-        let (effect, seen) = (Effect::FromNowOn(inputs), session.moment().time);
+        let (effect, seen) = (Effect::FromNowOn(inputs), session.timeline().moment().time);
         let may_predict = may_predict(session);
         Self { effect, headline, side_effects: Vec::new(), setting: None, seen, may_predict }
     }

@@ -5,9 +5,9 @@ use crate::actions::setting_change::SettingChange;
 use crate::base::lab::{Command, Input, MessageId, NodeId, Scenario};
 use crate::browser::page_url::{ShownControls, ViewOptions};
 use crate::browser::theme::Theme;
-use faultline_lab::OpenView;
 use faultline_lab::compare;
 use faultline_lab::settings::Setting;
+use faultline_lab::{OpenView, describe};
 use std::rc::Rc;
 
 /// How the question of *Compare* begins.
@@ -227,7 +227,7 @@ impl Selection {
     /// The event that sent it, if it is a message.
     pub(crate) fn sending(self, session: &faultline_lab::Session) -> Option<u32> {
         match self {
-            Self::Message(id) => session.sending_of(&id),
+            Self::Message(id) => describe::sending_of(session.timeline(), &id),
             Self::Sent(event) => Some(event),
             _ => None,
         }

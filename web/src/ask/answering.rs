@@ -2,8 +2,8 @@
 
 use crate::base::lab::{Command, Session, Time};
 use crate::base::words;
-use faultline_lab::Error;
 use faultline_lab::ask::{Answer, Inquiry, Place, Question, Situation};
+use faultline_lab::{Error, describe};
 use std::cmp::Reverse;
 
 /// *What happens next?* plays the run up to this time, and lists its main milestones.
@@ -55,18 +55,20 @@ fn begin_preview(situation: &Situation) -> Result<Box<Session>, Error> {
 }
 
 fn preview(session: &Session) -> Answer {
-    let events = session.events_without_text(0..session.event_count());
+    let timeline = session.timeline();
+    let events = describe::events_without_text(timeline, 0..timeline.event_count());
     let mut milestones: Vec<_> = events.iter().filter(|row| row.mark.is_some()).collect();
     // Otherwise a few failed elections would leave no space for the winner.
     milestones.sort_by_key(|row| Reverse(row.mark));
     milestones.truncate(MILESTONES_MAX);
     milestones.sort_by_key(|row| row.event);
-    let rows = milestones.iter().flat_map(|row| session.events(row.event..row.event + 1));
+    let rows =
+        milestones.iter().flat_map(|row| describe::events(timeline, row.event..row.event + 1));
     let mut answer = Answer { steps: rows.map(|row| row.text).collect(), ..Answer::default() };
     let is_idle = answer.steps.is_empty();
     answer.headline =
         words::plain(if is_idle { "page-ask-next-nothing" } else { "page-ask-next-run" });
     answer.assumptions = words::plain("page-ask-next-note");
-    answer.run = Some(session.opened_scenario().clone());
+    answer.run = Some(timeline.opened_scenario().clone());
     answer
 }

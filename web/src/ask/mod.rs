@@ -16,7 +16,6 @@ mod table;
 mod tools;
 
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::Session;
 use crate::base::words;
 use crate::browser::chunk::chunk;
 use crate::browser::mount_page::add_styles;
@@ -67,7 +66,8 @@ fn view(props: Props) -> Html {
 #[component]
 fn WithProtocol(props: &Props) -> Html {
     let is_loaded = use_state(|| None);
-    let (protocol, setter) = (props.lab.read(Session::protocol), is_loaded.setter());
+    let (protocol, setter) =
+        (props.lab.read(|session| session.timeline().protocol()), is_loaded.setter());
     let load = move || {
         let setter = setter.clone();
         spawn_local(async move { setter.set(Some(load_protocol(protocol).await)) });

@@ -8,6 +8,7 @@ use crate::browser::chunk::chunk;
 use crate::browser::run_chunks::load_protocol;
 use crate::state::lab_handle::{LabHandle, opened_runs};
 use faultline_lab::ask::{Question, StartWarning, start_warning};
+use faultline_lab::describe;
 use std::cell::{Cell, RefCell};
 use wasm_bindgen_futures::spawn_local;
 use yew::Callback;
@@ -39,7 +40,7 @@ pub(crate) fn notice(lab: &LabHandle, epoch: u32, send: &Callback<UserAction>) -
         return lab.read(|session| warn(session, [run, epoch]));
     }
     if REQUESTED_FOR.replace(run) != run {
-        let (protocol, send) = (lab.read(Session::protocol), send.clone());
+        let (protocol, send) = (lab.read(|session| session.timeline().protocol()), send.clone());
         spawn_local(async move {
             if start_check::load().await && load_protocol(protocol).await {
                 LOADED_FOR.set(run.max(LOADED_FOR.get()));
@@ -52,19 +53,20 @@ pub(crate) fn notice(lab: &LabHandle, epoch: u32, send: &Callback<UserAction>) -
 
 /// Whether the run starts from a situation that is not from the library.
 pub(super) fn has_own_start(session: &Session) -> bool {
-    let scenario = session.opened_scenario();
+    let scenario = session.timeline().opened_scenario();
     !scenario.disks.is_empty()
         && scenario.library_id.is_empty()
-        && !Question::of(session.protocol()).is_empty()
+        && !Question::of(session.timeline().protocol()).is_empty()
 }
 
 fn warn(session: &Session, run: RunKey) -> Option<String> {
     CHECKED.with_borrow_mut(|(checked_run, warning)| {
         if *checked_run != run {
-            (*checked_run, *warning) = (run, start_warning(session.opened_scenario()));
+            (*checked_run, *warning) = (run, start_warning(session.timeline().opened_scenario()));
         }
         let StartWarning { text, blame, .. } = warning.as_ref()?;
-        let is_violated = session.properties().iter().any(|row| row.broken.is_some());
+        let is_violated =
+            describe::properties(session.timeline()).iter().any(|row| row.broken.is_some());
         Some(if is_violated { format!("{text} {blame}") } else { text.clone() })
     })
 }

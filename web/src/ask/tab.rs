@@ -17,6 +17,7 @@ use crate::state::undo_history::Step;
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::playback_controls::selected_index;
 use faultline_lab::ask::{Question, Situation};
+use faultline_lab::saved;
 use faultline_wasm::view_options::excerpt;
 use gloo::events::EventListener;
 use std::cell::RefCell;
@@ -167,7 +168,7 @@ impl AskTab {
         let run = if topic.is_about_situation() && !self.work.lacks_situation() {
             ["p=", self.work.protocol].concat()
         } else {
-            props.lab.read(Session::fragment)
+            props.lab.read(|session| saved::fragment(session.timeline()))
         };
         format!("{run}&ask={}", self.work.link(topic.is_about_situation()))
     }
@@ -235,21 +236,22 @@ impl Work {
     /// What was kept about the run's protocol. The run brings its state at this moment, or else
     /// its own start, or the reason why no question can be asked about it.
     fn about(session: &Session, is_about_moment: bool) -> Self {
+        let timeline = session.timeline();
         let kept = KEPT.with_borrow_mut(|kept| {
-            let index = kept.iter().position(|work| work.protocol == session.protocol())?;
+            let index = kept.iter().position(|work| work.protocol == timeline.protocol())?;
             Some(kept.swap_remove(index))
         });
         let mut work = kept.unwrap_or_else(|| Self::new(session));
         let Some(draft) = &mut work.draft else { return work };
         draft.missing = None;
-        let situation = if is_about_moment && session.moment().time > Time::ZERO {
+        let situation = if is_about_moment && timeline.moment().time > Time::ZERO {
             Situation::from_moment(session)
         } else if has_own_start(session)
-            || is_about_moment && !session.opened_scenario().disks.is_empty()
+            || is_about_moment && !timeline.opened_scenario().disks.is_empty()
         {
-            Situation::from_scenario(session.opened_scenario())
+            Situation::from_scenario(timeline.opened_scenario())
         } else if is_about_moment
-            && let Err(error) = Situation::from_scenario(session.opened_scenario())
+            && let Err(error) = Situation::from_scenario(timeline.opened_scenario())
         {
             Err(error)
         } else {
@@ -264,7 +266,7 @@ impl Work {
     }
 
     fn new(session: &Session) -> Self {
-        let protocol = session.protocol();
+        let protocol = session.timeline().protocol();
         let example = Situation::examples(protocol).into_iter().next();
         let draft = example.map(|example| Draft::new(example.situation));
         let mut topics = Vec::new();

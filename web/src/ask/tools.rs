@@ -100,8 +100,8 @@ fn source(shown: &Situation, of_run: &[(String, Change)], examples: &[(String, C
 }
 
 fn situations_of_run(session: &Session) -> [(String, Change); 2] {
-    let time = [("time", words::clock(session.moment().time).into())];
-    let start = Situation::from_scenario(session.opened_scenario());
+    let time = [("time", words::clock(session.timeline().moment().time).into())];
+    let start = Situation::from_scenario(session.timeline().opened_scenario());
     [
         (words::say("page-ask-is-run", &time), replace(Situation::from_moment(session))),
         (words::plain("page-ask-is-start"), replace(start)),

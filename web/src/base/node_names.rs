@@ -1,6 +1,7 @@
 //! What the nodes of a run are called.
 
 use crate::base::lab::{NodeId, Session};
+use faultline_lab::describe;
 
 /// The names of all nodes, in the order of their ids.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -9,7 +10,7 @@ pub(crate) struct NodeNames(pub(crate) Vec<String>);
 impl NodeNames {
     /// Those of a session's run.
     pub(crate) fn of_run(session: &Session) -> Self {
-        Self(session.node_names())
+        Self(describe::node_names(session.timeline()))
     }
 
     /// The name of a node, or else its id.

@@ -3,7 +3,7 @@
 use super::open_exercise::OpenExercise;
 use crate::base::lab::{Scenario, Session};
 use faultline_lab::code::{self, Exercise, Workload};
-use faultline_lab::{Error, library_scenario};
+use faultline_lab::{Error, library_scenario, saved};
 
 /// The knobs that go with a workload: which faults the search tries, and how many keys are in use.
 const KNOBS_OF_WORKLOAD: [&str; 2] = ["faults", "key_count"];
@@ -37,7 +37,7 @@ pub(super) fn with_workload(session: &Session, workload: Workload) -> Result<Sce
 
 /// Whether the run is one of the library, with its program and without further faults.
 pub(super) fn is_of_library(session: &Session) -> bool {
-    let run = session.scenario();
+    let run = saved::scenario(session.timeline());
     let is_same = |it: Scenario| it.program == run.program && it.inputs.len() == run.inputs.len();
     library_scenario(&run.protocol, &run.library_id).is_ok_and(is_same)
 }

@@ -6,6 +6,7 @@ use super::view::line_button;
 use crate::actions::user_actions::Selection;
 use crate::base::words;
 use faultline_lab::code::{self, LogEntry};
+use faultline_lab::describe;
 use yew::html::Scope;
 use yew::prelude::*;
 
@@ -52,7 +53,7 @@ pub(super) fn view(link: &Scope<CodePanel>, props: &Props) -> Html {
 /// The event in which the selected message was sent, and its title.
 pub(super) fn selected_message(props: &Props) -> Option<(u32, String)> {
     let Some(Selection::Message(name)) = props.selection else { return None };
-    let panel = props.lab.read(|session| session.message_panel(&name))?;
+    let panel = props.lab.read(|session| describe::message_panel(session.timeline(), &name))?;
     Some((panel.sent_by?, panel.title))
 }
 

@@ -9,12 +9,12 @@ use super::verdict::Verdict;
 use super::{HAS_CHANGES, Props, choice, files, kept};
 use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::{LowerView, Selection, UserAction};
-use crate::base::lab::{Command, NodeId, Scenario, Session, Time};
+use crate::base::lab::{Command, NodeId, Scenario, Time};
 use crate::base::words;
 use crate::browser::crash_guard::CrashGuard;
 use crate::opening::local_files;
 use faultline_lab::code::{self, Finding, Workload};
-use faultline_lab::{Error, Moment, settings};
+use faultline_lab::{Error, Moment, describe, settings};
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use std::rc::Rc;
@@ -219,7 +219,11 @@ impl Component for CodePanel {
             || self.goal.is_some();
         if has_work && self.next_slice.is_none() {
             let link = ctx.link().clone();
-            let wait_ms = if ctx.props().lab.read(Session::pending) { FRAME_MS } else { 0 };
+            let wait_ms = if ctx.props().lab.read(|session| session.timeline().pending()) {
+                FRAME_MS
+            } else {
+                0
+            };
             self.next_slice = Some(Timeout::new(wait_ms, move || link.send_message(Msg::Work)));
         }
     }
@@ -249,7 +253,10 @@ impl CodePanel {
     fn follow_run(&mut self, ctx: &Context<Self>) {
         let epoch = ctx.props().view_version.epoch;
         ctx.props().lab.read(|session| {
-            let branch = session.branches().iter().find(|it| it.current).map_or(0, |it| it.id);
+            let branch = describe::branches(session.timeline())
+                .iter()
+                .find(|it| it.current)
+                .map_or(0, |it| it.id);
             let run = Some((epoch, branch, settings::intervention_count(session)));
             if std::mem::replace(&mut self.checked, run) == run {
                 return;
@@ -305,7 +312,8 @@ impl CodePanel {
     /// Gives the picture the program of the editor, and pauses it once all nodes have started.
     fn stand_still(&mut self, ctx: &Context<Self>) {
         let Props { lab, send, .. } = ctx.props();
-        let is_at_start = self.has_changes() || lab.read(Session::moment).time == Time::ZERO;
+        let is_at_start = self.has_changes()
+            || lab.read(|session| session.timeline().moment()).time == Time::ZERO;
         if self.has_changes() {
             self.run(ctx, None);
         }
@@ -333,7 +341,7 @@ impl CodePanel {
         let Props { lab, send, .. } = ctx.props();
         self.next_slice = None;
         if self.goal.is_some() {
-            let arrived = self.goal.take_if(|_| !lab.read(Session::pending));
+            let arrived = self.goal.take_if(|_| !lab.read(|session| session.timeline().pending()));
             arrived.into_iter().for_each(|visit| self.arrive(ctx, visit));
         } else if self.verdict.is_at_work() {
             lab.read(|session| self.verdict.work(session));
@@ -363,7 +371,7 @@ impl CodePanel {
     fn visit(&mut self, ctx: &Context<Self>, visit: Visit) {
         let Props { lab, send, .. } = ctx.props();
         send.emit(UserAction::Do(Command::Pause));
-        if lab.read(Session::end).events < visit.moment.events {
+        if lab.read(|session| session.timeline().end()).events < visit.moment.events {
             send.emit(UserAction::Do(Command::RunTo(visit.moment.time)));
         }
         (self.goal, self.is_expanded) = (Some(visit), false);
@@ -372,7 +380,7 @@ impl CodePanel {
     fn arrive(&mut self, ctx: &Context<Self>, visit: Visit) {
         let Props { lab, send, .. } = ctx.props();
         // The user may have gone elsewhere meanwhile.
-        if lab.read(Session::end).events < visit.moment.events {
+        if lab.read(|session| session.timeline().end()).events < visit.moment.events {
             return;
         }
         let line = visit.line.or_else(|| lab.read(|session| code::line_of(session, visit.event)));

@@ -43,7 +43,7 @@ impl Verdict {
 
     /// Plays the copy on for a slice. It is made once the session shows the branch that it opens.
     pub(super) fn work(&mut self, session: &Session) {
-        if self.checker.is_some() || !session.pending() {
+        if self.checker.is_some() || !session.timeline().pending() {
             self.problem = self.play(session).err().map(|it| it.to_string()).unwrap_or_default();
             (self.has_ended, self.faults) = (self.checker.is_none(), faults(session));
             self.remark = code::program(session).and_then(code::remark);

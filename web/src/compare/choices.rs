@@ -4,9 +4,9 @@ use crate::actions::user_actions::UserAction;
 use crate::base::lab::Session;
 use crate::base::words;
 use crate::state::lab_handle::LabHandle;
-use faultline_lab::Span;
 use faultline_lab::compare::{Choice, SPANS_MS, setting_id, span_ms_for, variables};
 use faultline_lab::metrics::{decision_metrics, named_metrics, telling_metrics};
+use faultline_lab::{Span, saved};
 use std::rc::Rc;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -23,13 +23,13 @@ pub(super) struct Offered {
 
 impl Offered {
     pub(super) fn of(session: &Session) -> Self {
-        let mut metrics = named_metrics(session.protocol());
+        let mut metrics = named_metrics(session.timeline().protocol());
         // Where no node is called a leader, these exist only for comparisons with other protocols.
-        if words::id(&[session.protocol(), "role", "leader"]).is_none() {
-            let telling = telling_metrics(session.protocol());
+        if words::id(&[session.timeline().protocol(), "role", "leader"]).is_none() {
+            let telling = telling_metrics(session.timeline().protocol());
             metrics.retain(|metric| !metric.id.ends_with("_leader_ms") || telling.contains(metric));
         }
-        metrics.extend(decision_metrics(session.protocol()));
+        metrics.extend(decision_metrics(session.timeline().protocol()));
         Self {
             metrics: metrics.iter().map(|metric| (metric.id.to_owned(), metric.name())).collect(),
             settings: variables(session).into_iter().map(|it| (it.id, it.title)).collect(),
@@ -44,7 +44,12 @@ pub(super) fn with_last_change(mut choice: Choice, lab: &LabHandle) -> Choice {
         && setting_id(setting).as_ref() == Some(&choice.setting)
     {
         choice.before = Some(before);
-        let span_ms = |run: &Session| span_ms_for(&run.scenario(), change.seen.max(run.end().time));
+        let span_ms = |run: &Session| {
+            span_ms_for(
+                &saved::scenario(run.timeline()),
+                change.seen.max(run.timeline().end().time),
+            )
+        };
         choice.span_ms.get_or_insert_with(|| lab.read(span_ms));
     }
     choice

@@ -5,7 +5,6 @@ use super::choices::Offered;
 use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::scenario_request::{Route, ScenarioRequest};
 use crate::actions::user_actions::{OtherRun, UserAction};
-use crate::base::lab::Session;
 use crate::base::words;
 use crate::browser::clock::now_ms;
 use crate::browser::run_chunks::load_protocol;
@@ -113,7 +112,7 @@ impl Component for Pane {
         let mut redraws = true;
         match (msg, &mut self.shown) {
             (Msg::Load, _) => {
-                let mut needed = vec![lab.read(Session::protocol)];
+                let mut needed = vec![lab.read(|session| session.timeline().protocol())];
                 if compares_protocols(&ctx.props().question) {
                     let others = lab.read(other_protocol::protocols_for_same_problem);
                     needed.extend(others.into_iter().map(|(id, _)| id));
@@ -143,7 +142,7 @@ impl Component for Pane {
             }
             (Msg::Open(dot), Some(shown)) => send.emit(shown.open(dot).unwrap_or_else(warn)),
             (Msg::Beside(row), Some(shown)) => {
-                let seed = lab.read(|session| session.opened_scenario().seed);
+                let seed = lab.read(|session| session.timeline().opened_scenario().seed);
                 let beside =
                     |scenario| UserAction::ShowBeside(OtherRun::Scenario(Rc::new(scenario)));
                 send.emit(shown.comparison.scenario(row, seed).map_or_else(warn, beside));
@@ -177,7 +176,9 @@ impl Component for Pane {
 impl Pane {
     /// Begins the comparison if that is due, and asks for a frame if there is work left.
     fn go_on(&mut self, ctx: &Context<Self>) {
-        if self.status == Status::Outdated && !ctx.props().lab.read(Session::pending) {
+        if self.status == Status::Outdated
+            && !ctx.props().lab.read(|session| session.timeline().pending())
+        {
             self.status = Status::Ready;
             self.begin(ctx.props());
         }

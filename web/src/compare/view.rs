@@ -5,7 +5,6 @@ use super::pane::{Msg, Pane, Shown, Status};
 use super::{Props, dots};
 use crate::actions::keyboard_shortcuts::moves_slider;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::Session;
 use crate::base::words;
 use crate::diagram::painter::lower_views::paint_shapes;
 use crate::dialog::save_chart::SaveChart;
@@ -14,6 +13,7 @@ use crate::widgets::icons::{Icon, icon};
 use crate::widgets::shared_widgets::drop_down;
 use faultline_lab::drawing::Still;
 use faultline_lab::picture::{FONT_FAMILY, Point};
+use faultline_lab::saved;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -124,7 +124,9 @@ fn view_sentences(shown: &Shown, editable: bool, tell: &Callback<Msg>) -> Html {
 
 fn view_share(Shown { comparison, chart, .. }: &Shown, Props { lab, send, .. }: &Props) -> Html {
     crate::dialog::add_texts();
-    let fragment = [lab.read(Session::fragment), comparison.choice().question()].join("&ask=");
+    let fragment =
+        [lab.read(|session| saved::fragment(session.timeline())), comparison.choice().question()]
+            .join("&ask=");
     let target = Target::page(fragment, chart.title.clone(), ["page-dots-link", "page-dots-frame"]);
     let still = Rc::new(Still::of_comparison(comparison));
     let subject = Subject::of_page(words::plain("page-dots-share"), target).with_picture(still);

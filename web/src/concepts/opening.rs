@@ -3,7 +3,7 @@
 
 use super::fetch::scenario_link;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, Session, Time, link};
+use crate::base::lab::{Command, Time, link};
 use crate::base::words;
 use crate::browser::page_url;
 use crate::state::lab_handle::{LabHandle, ViewVersion};
@@ -90,7 +90,10 @@ impl Component for Opening {
         let Props { moment, caption, figure, lab, .. } = ctx.props();
         let moments = lab.story().map(|story| story.moments).unwrap_or_default();
         let place = [
-            ("title", lab.read(|session| words::translated(session.title()).to_owned()).into()),
+            (
+                "title",
+                lab.read(|session| words::translated(session.timeline().title()).to_owned()).into(),
+            ),
             ("step", moments.partition_point(|at| at <= moment).into()),
             ("count", moments.len().into()),
         ];
@@ -123,10 +126,10 @@ impl Component for Opening {
 
 impl Opening {
     fn follow_run(&mut self, Props { lab, moment, view_version, .. }: &Props) {
-        self.is_over |= lab.read(Session::playing) || lab.has_earlier_run();
-        if !lab.read(Session::pending) {
+        self.is_over |= lab.read(|session| session.playback().playing()) || lab.has_earlier_run();
+        if !lab.read(|session| session.timeline().pending()) {
             let revision = *self.revision.get_or_insert(view_version.revision);
-            let now = lab.read(|session| session.moment().time);
+            let now = lab.read(|session| session.timeline().moment().time);
             self.is_over |= revision != view_version.revision || now != *moment;
         }
     }

@@ -57,7 +57,7 @@ async fn note_line(line: &str) -> Result<(), Failure> {
     };
     let LoadOutcome::Scenario(read) = outcome else { return Err(Failure::Unavailable) };
     let session = read.ok().and_then(|story| Session::open(story).ok()).ok_or(Failure::Unusable)?;
-    let story = session.opened_scenario();
+    let story = session.timeline().opened_scenario();
     let result = Achievements::read(story, answers, solutions).and_then(|it| it.result(story));
     note(&result.ok_or(Failure::Unusable)?, place, !end.is_empty());
     Ok(())

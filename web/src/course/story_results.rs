@@ -2,7 +2,6 @@
 
 use super::tour_results;
 use crate::actions::course_place;
-use crate::base::lab::Session;
 use crate::opening::host_results;
 use crate::state::lab_handle::opened_runs;
 use crate::state::{progress, shown_run};
@@ -28,7 +27,7 @@ thread_local! {
 /// Looks at the run that is shown.
 pub(super) fn note_run() {
     let Some(lab) = shown_run::lab() else { return };
-    let revision = lab.read(Session::results_revision);
+    let revision = lab.read(|session| session.story().results_revision());
     if has_changed(Opened::Run(opened_runs()), revision) && revision > 0 {
         note(shown_run::result());
     }

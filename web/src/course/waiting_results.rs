@@ -49,7 +49,7 @@ pub(super) fn is_over() -> bool {
 /// Looks at the run that is shown, and returns whether it had a new result.
 pub(super) fn watch(lab: &LabHandle) -> bool {
     let ends_script = tour_results::new_step(lab).is_some_and(|step| step.ends_script);
-    let seen = (opened_runs(), lab.read(Session::results_revision));
+    let seen = (opened_runs(), lab.read(|session| session.story().results_revision()));
     let is_new = SEEN.replace(seen) != seen && seen.1 > 0 || ends_script;
     WAITING.with_borrow_mut(|waiting| {
         if is_new {
@@ -78,7 +78,7 @@ pub(super) fn end() -> Vec<WaitingResult> {
 
 impl WaitingResult {
     fn new(session: &Session, seen: (u32, u32), ends_script: bool) -> Self {
-        let (story, tour) = (session.opened_scenario().clone(), shown_run::TOUR.get());
+        let (story, tour) = (session.timeline().opened_scenario().clone(), shown_run::TOUR.get());
         let origin = match tour {
             Some(place) => format!("{}\t{}", place.id, place.script),
             None if story.library_id.is_empty() => page_url::fragment() + "\t",

@@ -63,6 +63,7 @@ pub(crate) fn link_state(scene: &Scene, a: usize, b: usize) -> LinkState {
 mod tests {
     use super::*;
     use crate::base::lab::{Command, Input, NodeId, Session, link};
+    use faultline_lab::describe;
 
     fn scene(fragment: &str, acts: &[Input]) -> Scene {
         let scenario = link::decode(fragment).expect("the link is valid");
@@ -70,7 +71,7 @@ mod tests {
         session.apply(Command::Start).expect("every run has a start");
         session.apply(Command::InterveneAll(acts.to_vec())).expect("the inputs are valid");
         while session.work(100_000) {}
-        session.scene()
+        describe::scene(session.timeline())
     }
 
     #[test]

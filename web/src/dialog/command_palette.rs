@@ -7,7 +7,7 @@ use crate::actions::early_keys;
 use crate::actions::quotation::Quotation;
 use crate::actions::scenario_request::{ScenarioRequest, WRITE_LINK};
 use crate::actions::user_actions::{Dialog, LowerView, Panel, Selection, Tool, UserAction};
-use crate::base::lab::{Command, Input, LibraryRow, Session, library, protocol_title};
+use crate::base::lab::{Command, Input, LibraryRow, library, protocol_title};
 use crate::base::words::{self, TextArgument};
 use crate::browser::chunk::chunk;
 use crate::browser::mount_page::add_styles;
@@ -17,7 +17,7 @@ use crate::widgets::shared_widgets::open_playground;
 use crate::{code, glossary};
 use faultline_concepts::search::{Query, SearchTexts, Searchable};
 use faultline_lab::sources::library::{aliases, aliases_of};
-use faultline_lab::{compare, other_protocol, settings};
+use faultline_lab::{compare, describe, other_protocol, settings};
 use std::rc::Rc;
 use std::sync::{Once, OnceLock};
 use wasm_bindgen::JsCast;
@@ -235,8 +235,9 @@ pub(super) fn use_entries(
 /// Everything that can be found from a run: commands, nodes, concepts and scenarios. Commands that
 /// change the run are left out unless it is `editable`.
 pub(crate) fn palette_entries(lab: &LabHandle, editable: bool) -> Vec<PaletteEntry> {
-    let holding = lab.read(Session::scene).holding;
-    let hold_word = if holding { "page-find-release" } else { "page-find-hold" };
+    let scene = lab.read(|session| describe::scene(session.timeline()));
+    let switch = lab.read(|session| session.timeline().step_by_step_switch());
+    let hold_word = if scene.holding { "page-find-release" } else { "page-find-hold" };
     let commands = [
         ("page-play", UserAction::Do(Command::Play)),
         ("page-pause", UserAction::Do(Command::Pause)),
@@ -247,7 +248,7 @@ pub(crate) fn palette_entries(lab: &LabHandle, editable: bool) -> Vec<PaletteEnt
         ("page-find-cut", UserAction::PickTool(Some(Tool::Cut))),
         ("page-find-crash", UserAction::PickTool(Some(Tool::Crash))),
         ("page-find-request", UserAction::PickTool(Some(Tool::Request))),
-        (hold_word, UserAction::Do(Command::Intervene(lab.read(Session::step_by_step_switch)))),
+        (hold_word, UserAction::Do(Command::Intervene(switch))),
         ("page-hint-heal", UserAction::Do(Command::Intervene(Input::Heal))),
         ("page-sides", UserAction::ShowDialog(Some(Dialog::Partition))),
         ("page-space-time", UserAction::ShowView(Some(LowerView::SpaceTime))),
@@ -278,15 +279,20 @@ pub(crate) fn palette_entries(lab: &LabHandle, editable: bool) -> Vec<PaletteEnt
     let commands =
         commands.chain(comparisons(lab).into_iter().filter(|_| editable && offers_solver()));
     let names = lab.names();
-    let nodes = lab.read(Session::scene).nodes.into_iter().map(|node| {
+    let nodes = scene.nodes.into_iter().map(|node| {
         let name = [("node", TextArgument::from(names.of(node.id)))];
         let action = UserAction::Select(Some(Selection::Node(node.id)));
         let name = words::say("page-find-select", &name);
         // A node with a name is found by its id as well.
-        let words = Searchable::new(&lab.read(|it| it.short_name(node.id)), &name, "", "");
+        let id = lab.read(|session| session.timeline().short_name(node.id));
+        let words = Searchable::new(&id, &name, "", "");
         PaletteEntry { words, ..PaletteEntry::new(name, action) }
     });
-    let conditions = if editable { lab.read(Session::stop_conditions) } else { Vec::new() };
+    let conditions = if editable {
+        lab.read(|session| describe::stop_conditions(session.timeline()))
+    } else {
+        Vec::new()
+    };
     let until = conditions.into_iter().map(|(text, condition)| {
         let name = words::plain("page-run-until").replace('…', &text);
         PaletteEntry::new(name, UserAction::Do(Command::RunUntil(condition)))
@@ -301,7 +307,7 @@ pub(crate) fn palette_entries(lab: &LabHandle, editable: bool) -> Vec<PaletteEnt
 
 /// An entry for each protocol that solves the same problem as that of the run.
 fn comparisons(lab: &LabHandle) -> Vec<PaletteEntry> {
-    let own = faultline_lab::protocol_title(lab.read(Session::protocol));
+    let own = faultline_lab::protocol_title(lab.read(|session| session.timeline().protocol()));
     let entry = |(_, other): (&str, String)| {
         let names = [("own", own.as_str().into()), ("other", other.into())];
         let mut choice = compare::Choice::default();

@@ -7,7 +7,6 @@
 
 use crate::actions::concepts_page::ConceptsPage;
 use crate::actions::course_place;
-use crate::base::lab::Session;
 use crate::base::words;
 use crate::browser::{loader, page_url};
 use crate::state::lab_handle::LabHandle;
@@ -28,7 +27,7 @@ pub(super) fn page_about(lab: &LabHandle, shows_run: bool) -> &'static str {
         "manual/ask.html"
     } else if shows(".script") {
         SCRIPTS
-    } else if shows_run && lab.read(Session::has_program) {
+    } else if shows_run && lab.read(|session| session.timeline().has_program()) {
         "manual/own-code.html"
     } else if course.as_deref().is_some_and(|it| it.starts_with(course_place::PRACTICE_LINK)) {
         "manual/problems.html"
@@ -36,9 +35,9 @@ pub(super) fn page_about(lab: &LabHandle, shows_run: bool) -> &'static str {
         "manual/courses.html"
     } else if ConceptsPage::in_fragment(&page_url::fragment()).is_some() {
         "manual/page.html#the-map-and-its-concepts"
-    } else if lab.read(Session::is_diagram) {
+    } else if lab.read(|session| session.timeline().is_diagram()) {
         "manual/diagrams.html"
-    } else if lab.read(Session::is_recording) {
+    } else if lab.read(|session| session.timeline().is_recording()) {
         "manual/traces.html"
     } else {
         "manual/page.html"

@@ -2,9 +2,10 @@
 
 use super::Modal;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, Input, NodeId, Session};
+use crate::base::lab::{Command, Input, NodeId};
 use crate::base::words;
 use crate::state::lab_handle::LabHandle;
+use faultline_lab::describe;
 use yew::prelude::*;
 
 /// The names of the sides on offer.
@@ -20,10 +21,12 @@ pub(crate) struct Props {
 /// One row of radio buttons for each node.
 #[component]
 pub(crate) fn Partition(props: &Props) -> Html {
-    let mut scene = props.lab.read(Session::scene);
+    let mut scene = props.lab.read(|session| describe::scene(session.timeline()));
     props.lab.read(|session| {
-        let absent = session.absent_nodes();
-        scene.nodes.retain(|node| !session.is_bystander(node.id) && !absent.contains(&node.id));
+        let absent = session.timeline().absent_nodes();
+        scene
+            .nodes
+            .retain(|node| !session.timeline().is_bystander(node.id) && !absent.contains(&node.id));
         scene.sides.retain(|side| side.iter().any(|node| !absent.contains(node)));
     });
     let side_of = use_state(|| {

@@ -1,7 +1,7 @@
 //! The diagram as a picture for slides.
 
 use super::documents::call;
-use crate::base::lab::{Session, StoryPhase};
+use crate::base::lab::StoryPhase;
 use crate::browser::run_chunks::loaded_figures;
 use crate::opening::local_files;
 use crate::state::lab_handle::LabHandle;
@@ -20,7 +20,9 @@ pub(super) const PICTURE_SHARPNESS: f64 = 2.0;
 /// steps of a story, and without one, the caption says what just happened.
 pub(super) fn still(lab: &LabHandle) -> Still {
     let size = lab.with_painter(|painter| painter.viewport.picture_size()).unwrap_or(STAGE_SIZE);
-    let mut still = lab.read(|session| Still::of_session(session, loaded_figures(), size));
+    let mut still = lab.read_displayed(|session, display| {
+        Still::of_session(session, display, loaded_figures(), size)
+    });
     if let Some(caption) = authors_caption(lab) {
         still.sentence = caption;
     }
@@ -30,7 +32,7 @@ pub(super) fn still(lab: &LabHandle) -> Still {
 /// The text of the step at which the run stands, or else its question or its task.
 fn authors_caption(lab: &LabHandle) -> Option<String> {
     let story = lab.story().filter(|story| story.state != StoryPhase::Left(true))?;
-    let now = lab.read(Session::moment).time;
+    let now = lab.read(|session| session.timeline().moment()).time;
     let (step, _) = story.steps.iter().zip(&story.moments).rfind(|(_, at)| **at == now)?;
     let question = step.question.as_ref().map(|question| &question.text);
     let task = step.exercise.as_ref().map(|task| &task.text);

@@ -9,11 +9,11 @@ use super::partition::Partition;
 use super::share::{self, Share, TourTargets};
 use crate::actions::keyboard_shortcuts::SHORTCUTS;
 use crate::actions::user_actions::{Dialog, UserAction};
-use crate::base::lab::Session;
 use crate::base::words;
 use crate::figure::footer::file_title;
 use crate::opening::local_files;
 use crate::state::lab_handle::{LabHandle, ViewVersion};
+use faultline_lab::saved;
 use yew::prelude::*;
 
 /// The page under it.
@@ -82,8 +82,9 @@ fn dialog(dialog: Dialog, page: &OverlayProps<'_>) -> Html {
             html! { <CommandPalette {entries} {send} /> }
         }
         Dialog::Library | Dialog::Systems | Dialog::Create | Dialog::Menu => {
-            let open_scenario =
-                lab.read(|it| (page.tour.unwrap_or(it.protocol()), it.title().to_owned()));
+            let open_scenario = lab.read(|it| {
+                (page.tour.unwrap_or(it.timeline().protocol()), it.timeline().title().to_owned())
+            });
             let subject = if page.is_first {
                 Subject::FirstScreen
             } else if !page.is_lab {
@@ -92,7 +93,7 @@ fn dialog(dialog: Dialog, page: &OverlayProps<'_>) -> Html {
                 Subject::Comparison
             } else if !page.shows_run {
                 Subject::Question
-            } else if lab.has_program() || lab.read(Session::is_prerecorded) {
+            } else if lab.has_program() || lab.read(|session| session.timeline().is_prerecorded()) {
                 Subject::OwnWork
             } else {
                 Subject::Run
@@ -109,10 +110,11 @@ fn dialog(dialog: Dialog, page: &OverlayProps<'_>) -> Html {
 
 fn save(lab: &LabHandle) -> Result<(), String> {
     if let Some(json) = lab.read(faultline_lab::recording::to_json) {
-        let name = lab.read(|session| local_files::file_name(session.title(), ".recording.json"));
+        let name = lab
+            .read(|session| local_files::file_name(session.timeline().title(), ".recording.json"));
         return local_files::save(&name, &json).ok_or_else(|| words::plain("page-cannot-save"));
     }
-    let scenario = lab.read(Session::scenario);
+    let scenario = lab.read(|session| saved::scenario(session.timeline()));
     let title = file_title(&scenario.protocol, &scenario.title);
     let name = local_files::file_name(&title, ".faultline.json");
     local_files::save(&name, &scenario.to_json()).ok_or_else(|| words::plain("page-cannot-save"))

@@ -4,13 +4,14 @@ use super::Props;
 use super::footer::{self, Parts};
 use super::presenter::Speed;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, Input, Session, StoryPhase};
+use crate::base::lab::{Command, Input, StoryPhase};
 use crate::diagram::painter::Painter;
 use crate::playground;
 use crate::playground::following::{self, Setup};
 use crate::state::lab_handle::{LabHandle, opened_runs};
 use crate::widgets::timeline::Timeline;
 use faultline_lab::captions::ReaderState;
+use faultline_lab::{describe, saved};
 use gloo::events::EventListener;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -46,7 +47,7 @@ fn FirstPicture(props: &FirstPictureProps) -> Html {
     let (lab, send, may_skip) = (props.lab.clone(), props.send.clone(), props.may_skip);
     use_effect_with(props.run, move |_| {
         // Before its first caption, a story has nothing to show.
-        if may_skip && lab.read(|it| !it.playing() && !it.opens_at_a_moment()) {
+        if may_skip && lab.read(|it| !it.playback().playing() && !it.story().opens_at_a_moment()) {
             complete_step(&lab, &send);
         }
         lab.with_painter(Painter::measure);
@@ -73,7 +74,10 @@ fn complete_step(lab: &LabHandle, send: &Callback<UserAction>) {
 /// The parts at this moment.
 fn parts(props: &Props<'_>) -> Parts {
     let Props { lab, view_version, options, playback_refs, send } = *props;
-    let (playing, task) = (lab.read(Session::playing), lab.read(Session::task));
+    let (playing, task) = (
+        lab.read(|session| session.playback().playing()),
+        lab.read(|session| session.story().task()),
+    );
     let is_own_run = task.is_none() && playground::extent(lab, options, false).is_some();
     let chunk = playground::loaded(lab).filter(|_| is_own_run);
     let (narration, setup) = chunk.and(following::shown()).unzip();
@@ -86,7 +90,10 @@ fn parts(props: &Props<'_>) -> Parts {
             playground::loaded(lab).map(|chunk| (chunk.explanation)(lab, send))
         }
         (None, Some(_)) => None,
-        (None, None) => Some(html! { <p>{ lab.read(Session::status_line).map(|it| it.text) }</p> }),
+        (None, None) => {
+            let line = lab.read_displayed(describe::status_line);
+            Some(html! { <p>{ line.map(|it| it.text) }</p> })
+        }
     };
     let buttons = narration.iter().flat_map(|narration| &narration.buttons);
     // A click on a node does what these would.
@@ -97,7 +104,9 @@ fn parts(props: &Props<'_>) -> Parts {
     let (opened, linked) = (lab.clone(), lab.clone());
     let click_crashes = task.is_none() && telling.as_ref().is_none_or(|it| it.your_move.is_none());
     Parts {
-        title: lab.read(|session| footer::title(session.protocol(), session.title())),
+        title: lab.read(|session| {
+            footer::title(session.timeline().protocol(), session.timeline().title())
+        }),
         telling,
         explanation,
         playing,
@@ -107,7 +116,7 @@ fn parts(props: &Props<'_>) -> Parts {
                 send={send.clone()} />
         },
         buttons,
-        hint: lab.read(|it| !it.is_prerecorded()).then_some(if click_crashes {
+        hint: lab.read(|it| !it.timeline().is_prerecorded()).then_some(if click_crashes {
             "page-figure-click"
         } else {
             "page-figure-task"
@@ -115,9 +124,11 @@ fn parts(props: &Props<'_>) -> Parts {
         sliders: sliders(lab.clone(), setup, send.clone()),
         run: opened_runs(),
         scenario: Callback::from(move |()| {
-            Some(opened.read(|session| session.opened_scenario().clone()))
+            Some(opened.read(|session| session.timeline().opened_scenario().clone()))
         }),
-        fragment: Callback::from(move |()| linked.read(Session::fragment)),
+        fragment: Callback::from(move |()| {
+            linked.read(|session| saved::fragment(session.timeline()))
+        }),
         send: send.clone(),
     }
 }

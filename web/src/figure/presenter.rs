@@ -2,7 +2,7 @@
 
 use super::footer::add_styles_and_texts;
 use crate::actions::user_actions::{Dialog, UserAction};
-use crate::base::lab::{Command, Session};
+use crate::base::lab::Command;
 use crate::base::words;
 use crate::state::lab_handle::LabHandle;
 use crate::widgets::icons::Icon;
@@ -19,7 +19,7 @@ pub(crate) struct Speed {
 
 impl Speed {
     pub(super) fn of_run(lab: &LabHandle) -> Self {
-        let tempo = lab.read(Session::tempo);
+        let tempo = lab.read(|session| session.playback().tempo());
         let [is_slowest, is_fastest] = [-1, 1].map(|by| next_tempo(tempo, by) == tempo);
         Self { text: tempo_number(tempo), is_slowest, is_fastest }
     }

@@ -7,13 +7,13 @@
 
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::Session;
 use crate::browser::clock::end_of_task;
 use crate::browser::page_url::ViewOptions;
 use crate::opening::host_messages::host_messages;
 use crate::opening::local_files;
 use crate::opening::scenario_loading::{LoadOutcome, LoadSwarmPage};
 use crate::state::lab_handle::LabHandle;
+use faultline_lab::describe;
 use faultline_wasm::host_message::{HostRequest, MessageToHost, OutgoingMessage};
 use gloo::events::EventListener;
 use std::cell::RefCell;
@@ -123,7 +123,7 @@ impl HostPage {
     /// for a later frame.
     pub(crate) fn report_progress(&mut self, lab: &LabHandle, epoch: u32, now: f64) -> bool {
         let Some(messages) = host_messages::loaded() else { return now < LOADING_MS_MAX };
-        let events = lab.read(Session::event_count);
+        let events = lab.read(|session| session.timeline().event_count());
         let (reported_epoch, reported_events) = self.reported;
         let reported_events = if epoch == reported_epoch { reported_events } else { 0 };
         if events == reported_events {
@@ -134,7 +134,7 @@ impl HostPage {
         }
         // After a step back there are no new events, only another moment.
         let first = reported_events.min(events).max(events.saturating_sub(SEARCHED_EVENTS_MAX));
-        let rows = lab.read(|session| session.events(first..events));
+        let rows = lab.read(|session| describe::events(session.timeline(), first..events));
         let milestones: Vec<MessageToHost> = rows.iter().filter_map(messages.event).collect();
         let skipped = milestones.len().saturating_sub(REPORTED_EVENTS_MAX);
         for milestone in milestones.into_iter().skip(skipped) {

@@ -23,7 +23,7 @@ fn draw() -> Result<String, String> {
         return Err("the steps of graded homework would give its answers away".into());
     }
     let lab = shown_run::lab().ok_or("a swarm takes too long to draw")?;
-    let scenario = lab.read(|session| session.opened_scenario().clone());
+    let scenario = lab.read(|session| session.timeline().opened_scenario().clone());
     if scenario.steps.is_empty() {
         return Err("this run has no story".into());
     }

@@ -7,6 +7,7 @@ use crate::base::lab::{Scenario, Session, link};
 use crate::browser::chunk::chunk;
 use faultline_lab::playground::carried;
 use faultline_lab::results::achievements::Achievements;
+use faultline_lab::saved;
 
 /// The fragments of links.
 pub(crate) struct LinkWriterChunk {
@@ -24,13 +25,14 @@ pub(crate) struct LinkWriterChunk {
 }
 
 static LINK_WRITER: LinkWriterChunk = LinkWriterChunk {
-    session: Session::fragment,
+    session: |session| saved::fragment(session.timeline()),
     what_if: |session, place| {
-        let short = link::of_what_if(&session.scenario_for_link(), place.id, place.script);
-        short.unwrap_or_else(|| session.fragment())
+        let short =
+            link::of_what_if(&saved::scenario_for_link(session.timeline()), place.id, place.script);
+        short.unwrap_or_else(|| saved::fragment(session.timeline()))
     },
     with_all_labels: |session| {
-        let mut scenario = session.scenario_until_now();
+        let mut scenario = saved::scenario_until_now(session.timeline());
         scenario.staging = faultline_lab::Staging::default();
         link::encode(&scenario)
     },

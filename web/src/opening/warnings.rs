@@ -29,7 +29,7 @@ pub(crate) fn failed_check_text(session: &Session, view_options: &ViewOptions) -
     if view_options.is_figure() {
         return None;
     }
-    script_player::failed_check_in(session.opened_scenario())
+    script_player::failed_check_in(session.timeline().opened_scenario())
 }
 
 /// That a scenario is invalid, and why.

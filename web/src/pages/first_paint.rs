@@ -6,7 +6,6 @@
 //! So the dimensions stand twice, in the shell and in the page; `tests/page/page-load.test.mjs`
 //! compares them.
 
-use crate::base::lab::Session;
 use crate::browser::clock::{end_of_task, next_frame, now_ms};
 use crate::browser::mount_page;
 use crate::diagram::painter::Painter;
@@ -34,7 +33,9 @@ pub(crate) async fn render(start: RunPageProps) {
         start.lab.draw();
         for _ in 0..FIRST_FRAMES {
             // Only the page knows where a run pauses.
-            if !start.lab.read(Session::playing) || start.view_options.until_ms.is_some() {
+            if !start.lab.read(|session| session.playback().playing())
+                || start.view_options.until_ms.is_some()
+            {
                 break;
             }
             next_frame().await;

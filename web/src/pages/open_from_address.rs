@@ -17,7 +17,7 @@ use crate::pages::left_runs::Kept;
 use crate::pages::run_page::screen::Screen;
 use crate::pages::run_page::{RunPage, first_screen};
 use crate::pages::{first_paint, swarm};
-use crate::state::lab_handle::LabHandle;
+use crate::state::lab_handle::{LabHandle, OpenRun};
 use crate::{code, course, figure, language, own_diagram, script_editor, tour};
 use std::cell::Cell;
 use wasm_bindgen_futures::spawn_local;
@@ -179,15 +179,16 @@ pub(crate) fn note_sender(lab: &LabHandle, request: &ScenarioRequest) {
 pub(crate) fn open_session(
     scenario: Scenario,
     view_options: &ViewOptions,
-) -> Result<Session, String> {
+) -> Result<OpenRun, String> {
     let mut session = Session::open(scenario).map_err(|error| error.to_string())?;
     if view_options.has_story() {
         session.tell_story();
     }
+    let mut run = OpenRun::new(session);
     if view_options.embed {
-        faultline_lab::received::mark(&mut session);
+        run.mark_received();
     }
-    Ok(session)
+    Ok(run)
 }
 
 /// Opens a run with the view options.
@@ -198,15 +199,17 @@ fn run_page(
     banner: Option<String>,
 ) -> Result<RunPageProps, String> {
     let lab = LabHandle::open(open_session(scenario, view_options)?);
-    let stands = view_options.autoplay.is_none() && lab.read(Session::opens_at_a_moment);
+    let stands =
+        view_options.autoplay.is_none() && lab.read(|session| session.story().opens_at_a_moment());
     let through = view_options.plays_without_reader() && !stands;
     lab.start(&screen.options_at_start(view_options), through)?;
     if screen == Screen::First {
         first_screen::start(&lab, view_options)?;
     }
     let failure = lab.read(|session| failed_check_text(session, view_options));
-    let banner = join_sentences([banner, lab.read(|it| it.notice().map(str::to_owned)), failure]);
-    let start_time = lab.read(|session| session.moment().time);
+    let banner =
+        join_sentences([banner, lab.read(|it| it.timeline().notice().map(str::to_owned)), failure]);
+    let start_time = lab.read(|session| session.timeline().moment().time);
     let view_options = view_options.clone();
     let opening = OpeningStatus::Hidden;
     Ok(RunPageProps {

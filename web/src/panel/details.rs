@@ -8,10 +8,10 @@ use super::properties::Properties;
 use super::recording::RecordingPanel;
 use super::request_form::RequestForm;
 use crate::actions::user_actions::{Selection, UserAction};
-use crate::base::lab::{Command, Session};
+use crate::base::lab::Command;
 use crate::base::words;
 use crate::browser::chunk::chunk;
-use faultline_lab::StopCondition;
+use faultline_lab::{StopCondition, describe};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -33,7 +33,7 @@ fn view(props: &Props, editable: bool) -> Html {
             if editable {
                 { request_form(props) }
             }
-            if props.lab.read(Session::is_recording) {
+            if props.lab.read(|session| session.timeline().is_recording()) {
                 <RecordingPanel ..props.clone() />
             } else {
                 <Properties ..props.clone() />
@@ -50,17 +50,19 @@ fn view(props: &Props, editable: bool) -> Html {
 fn request_form(props: &Props) -> Html {
     let (lab, send) = (props.lab.clone(), props.send.clone());
     match props.selection {
-        Some(Selection::Node(node)) if lab.read(Session::takes_requests) => html! {
-            <RequestForm key={props.view_version.epoch} names={props.lab.names()} {lab} {node}
-                {send} />
-        },
+        Some(Selection::Node(node)) if lab.read(|session| session.timeline().takes_requests()) => {
+            html! {
+                <RequestForm key={props.view_version.epoch} names={props.lab.names()} {lab} {node}
+                    {send} />
+            }
+        }
         _ => Html::default(),
     }
 }
 
 /// The choice of what the run is played on to.
 fn run_until(props: &Props) -> Html {
-    let conditions = props.lab.read(Session::stop_conditions);
+    let conditions = props.lab.read(|session| describe::stop_conditions(session.timeline()));
     let option = |(text, _): &(String, StopCondition)| html! { <option>{ text }</option> };
     let options: Vec<Html> = conditions.iter().map(option).collect();
     let send = props.send.clone();

@@ -2,8 +2,9 @@
 
 use super::{Props, event_row_classes};
 use crate::actions::user_actions::{Selection, UserAction};
-use crate::base::lab::{Command, EventRow, Session};
+use crate::base::lab::{Command, EventRow};
 use crate::base::words;
+use faultline_lab::describe;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -26,29 +27,37 @@ pub(crate) fn Events(props: &Props) -> Html {
         Some(Selection::Node(node)) => Some(node),
         _ => None,
     };
-    let absent = props.lab.read(Session::absent_nodes);
+    let absent = props.lab.read(|session| session.timeline().absent_nodes());
     let wanted = |row: &EventRow| {
         // A spare node starts with the others, and then waits unseen until it joins.
         if row.time.0 == 0 && row.node.is_some_and(|node| absent.contains(&node)) {
             return false;
         }
-        let is_refusal = || props.lab.read(|session| session.is_refusal(row.event));
+        let is_refusal =
+            || props.lab.read(|session| describe::is_refusal(session.timeline(), row.event));
         (*all || row.mark.is_some() || is_refusal() || row.begins_step && !row.routine)
             && (!*only_selected || node.is_none() || row.node == node)
     };
-    let count = props.lab.read(Session::event_count);
+    let count = props.lab.read(|session| session.timeline().event_count());
     // Most events may be routine: then earlier ones are looked at as well.
     let (mut begin, mut rows) = (count, Vec::new());
     while begin > 0 && rows.len() < ROWS_MIN && count - begin < EVENTS_SCANNED_MAX {
         let end = begin;
         begin = end.saturating_sub(EVENTS_SCANNED);
-        let mut earlier = props.lab.read(|session| session.events_without_text(begin..end));
+        let mut earlier =
+            props.lab.read(|session| describe::events_without_text(session.timeline(), begin..end));
         earlier.retain(wanted);
         earlier.append(&mut rows);
         rows = earlier;
     }
-    let rows_max = if props.lab.read(Session::playing) { ROWS_PLAYING } else { ROWS_MAX };
-    let with_text = |row: EventRow| props.lab.read(|it| it.events(row.event..row.event + 1));
+    let rows_max = if props.lab.read(|session| session.playback().playing()) {
+        ROWS_PLAYING
+    } else {
+        ROWS_MAX
+    };
+    let with_text = |row: EventRow| {
+        props.lab.read(|it| describe::events(it.timeline(), row.event..row.event + 1))
+    };
     let shown = rows.split_off(rows.len().saturating_sub(rows_max));
     let shown: Vec<EventRow> = shown.into_iter().flat_map(with_text).collect();
     {

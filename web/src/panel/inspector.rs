@@ -7,6 +7,7 @@ use crate::base::lab::{CellState, FieldRow, NodeId, SceneMessage, SceneNode, Ses
 use crate::base::node_names::NodeNames;
 use crate::base::words::{self, TextArgument};
 use crate::diagram::link_state::{LinkState, link_state};
+use faultline_lab::describe;
 use yew::prelude::*;
 
 /// How many messages and how many links of a node are listed.
@@ -17,9 +18,8 @@ const LISTED_MAX: usize = 24;
 pub(crate) fn Inspector(props: &Props) -> Html {
     let content = props.lab.read(|session| match props.selection {
         Some(Selection::Node(node)) => node_content(props, session, node),
-        Some(Selection::Message(name)) => {
-            session.message_panel(&name).map(|panel| (panel.title, fields(&panel.fields), html! {}))
-        }
+        Some(Selection::Message(name)) => describe::message_panel(session.timeline(), &name)
+            .map(|panel| (panel.title, fields(&panel.fields), html! {})),
         _ => None,
     });
     let class = content.is_none().then_some("visually-hidden");
@@ -45,12 +45,13 @@ pub(crate) fn Inspector(props: &Props) -> Html {
 type InspectorContent = (String, Html, Html);
 
 fn node_content(props: &Props, session: &Session, node: NodeId) -> Option<InspectorContent> {
-    let panel = session.node_panel(node)?;
-    let scene = session.scene();
+    let timeline = session.timeline();
+    let panel = describe::node_panel(timeline, node)?;
+    let scene = describe::scene(timeline);
     let log = scene.nodes.get(node.index()).map(|node| log(session, node)).unwrap_or_default();
     let of_node = |message: &&SceneMessage| message.name.from == node || message.name.to == node;
     let messages: Vec<&SceneMessage> = scene.messages.iter().filter(of_node).collect();
-    let absent = session.absent_nodes();
+    let absent = timeline.absent_nodes();
     let linked = |other: &NodeId| {
         *other != node
             && !absent.contains(other)

@@ -2,14 +2,15 @@
 
 use super::Props;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, PropertyRow, Session};
+use crate::base::lab::{Command, PropertyRow};
 use crate::base::words;
+use faultline_lab::describe;
 use yew::prelude::*;
 
 /// The panel.
 #[component]
 pub(crate) fn Properties(props: &Props) -> Html {
-    let rows = props.lab.read(Session::properties);
+    let rows = props.lab.read(|session| describe::properties(session.timeline()));
     let hidden = rows.is_empty();
     let (broken, holding): (Vec<_>, Vec<_>) =
         rows.into_iter().partition(|row| row.broken.is_some());
@@ -32,7 +33,9 @@ pub(crate) fn Properties(props: &Props) -> Html {
 
 fn property(props: &Props, row: PropertyRow) -> Html {
     let (class, state) = match &row.broken {
-        Some(it) if !props.lab.read(|lab| lab.was_promised(it.event)) => ("", "page-unpromised"),
+        Some(it) if !props.lab.read(|lab| describe::was_promised(lab.timeline(), it.event)) => {
+            ("", "page-unpromised")
+        }
         Some(_) => ("violated", "page-broken"),
         None => ("holds", "page-holds"),
     };

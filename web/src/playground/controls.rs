@@ -5,7 +5,7 @@ use super::last_change;
 use crate::actions::keyboard_shortcuts::{focus, moves_slider};
 use crate::actions::user_actions::UserAction;
 use crate::actions::{focus_keeper, handover};
-use crate::base::lab::{Scenario, Session};
+use crate::base::lab::Scenario;
 use crate::base::words;
 use crate::browser::mount_page;
 use crate::opening::banners::not_loaded;
@@ -15,6 +15,7 @@ use crate::panel::setting_field::{self, SettingFieldProps};
 use crate::panel::side_effects;
 use crate::state::lab_handle::LabHandle;
 use faultline_lab::playground::{self, ControlChange, ControlRow};
+use faultline_lab::saved;
 use faultline_lab::settings::SettingUnit;
 use gloo::timers::callback::Timeout;
 use std::cell::Cell;
@@ -152,7 +153,7 @@ impl Controls {
             (self.moved, self.rest) = (None, None);
         }
         self.waiting.take_if(|waiting| waiting.id == id);
-        let is_pending = ctx.props().lab.read(Session::pending);
+        let is_pending = ctx.props().lab.read(|session| session.timeline().pending());
         if let Some(control) = find(ctx, id).filter(|it| it.row.value != value || is_pending) {
             self.change(ctx, control, value);
         }
@@ -180,7 +181,7 @@ impl Controls {
                 send.emit(lab.read(|run| making::from_now_on(run, shown, Some(row), inputs)));
             }
             Ok(ControlChange::Scenario(scenario)) if scenario.is_swarm() => {
-                let from = lab.read(Session::scenario);
+                let from = lab.read(|session| saved::scenario(session.timeline()));
                 spawn_local(open_swarm(control.id, from, *scenario, send.clone()));
             }
             Ok(ControlChange::Scenario(scenario)) => {
@@ -303,7 +304,7 @@ pub(crate) fn restore_focus() {
 }
 
 fn position(ctx: &Context<Controls>) -> (u32, u32) {
-    (ctx.props().setup.epoch, ctx.props().lab.read(Session::moment).events)
+    (ctx.props().setup.epoch, ctx.props().lab.read(|session| session.timeline().moment()).events)
 }
 
 fn find<'a>(ctx: &'a Context<Controls>, id: &str) -> Option<&'a ControlRow> {

@@ -122,7 +122,8 @@ pub(super) fn keep_chart(session: &Session, label: String) {
 
 /// See [`Followed::start`].
 fn start_of(session: &Session) -> Option<Scenario> {
-    let (opened, protocol) = (session.opened_scenario().clone(), session.protocol());
+    let (opened, protocol) =
+        (session.timeline().opened_scenario().clone(), session.timeline().protocol());
     if page_url::view_options().embed || course_place::fragment().is_some() {
         return Some(opened);
     }
@@ -132,7 +133,7 @@ fn start_of(session: &Session) -> Option<Scenario> {
 
 impl Followed {
     fn read(&mut self, lab: &LabHandle, epoch: u32) -> bool {
-        let is_pending = lab.read(Session::pending);
+        let is_pending = lab.read(|session| session.timeline().pending());
         let version = (lab.view_version(epoch), is_pending);
         let is_due = self.version.replace(version) != Some(version)
             || (!is_pending && lab.read(|session| self.follower.is_due(session)));
@@ -145,8 +146,8 @@ impl Followed {
         let change = lab.read(|session| {
             let now = || RunState {
                 actions: (self.run, epoch, settings::intervention_count(session)),
-                time: session.moment().time,
-                is_paused: !session.playing() && !session.ended(),
+                time: session.timeline().moment().time,
+                is_paused: !session.playback().playing() && !session.story().run_has_ended(),
                 is_broken: self.narration.as_deref().is_some_and(is_broken),
             };
             let has_faults = self.narration.as_ref().is_some_and(|it| !it.faults.is_empty());
@@ -176,10 +177,12 @@ impl Followed {
             let (controls, caution) =
                 (narration.controls.clone(), lab.read(faultline_lab::playground::caution_of));
             self.setup = Some(Rc::new(Setup { epoch, controls, caution }));
-            self.began_here = lab.read(|session| began_in_playground(session.opened_scenario()));
+            self.began_here =
+                lab.read(|session| began_in_playground(session.timeline().opened_scenario()));
             self.start_as_set = lab.read(|session| keeping_settings(session, self.start.as_ref()?));
         }
-        let gist = lab.read(|session| super::gist::of(session, &narration));
+        let gist =
+            lab.read_displayed(|session, display| super::gist::of(session, display, &narration));
         let has_other_gist = std::mem::replace(&mut self.gist, gist) != self.gist;
         let has_changed = is_new || has_other_gist || self.narration.as_deref() != Some(&narration);
         self.narration = Some(Rc::new(narration));

@@ -4,10 +4,10 @@ use crate::actions::user_actions::UserAction;
 use crate::base::lab::{Command, Session};
 use crate::base::words;
 use crate::panel::side_effects::value_text;
-use faultline_lab::library_scenario;
 use faultline_lab::playground::gist::{Gist, gist};
 use faultline_lab::playground::{self, Narration, STARTS};
 use faultline_lab::settings::{self, SettingRow, SettingScope};
+use faultline_lab::{DisplayState, library_scenario};
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
@@ -17,15 +17,15 @@ const OPENING_MS: u32 = 900;
 const SETTINGS_MAX: usize = 4;
 
 /// The gist of a run, which begins with the settings that its sender has changed.
-pub(super) fn of(run: &Session, narration: &Narration) -> Option<Gist> {
-    let mut gist = gist(run, narration)?;
+pub(super) fn of(run: &Session, display: &DisplayState, narration: &Narration) -> Option<Gist> {
+    let mut gist = gist(run, display, narration)?;
     let sentence = |row: &SettingRow| {
         let value = value_text(row, settings::setting_choice(run, row.setting).as_ref(), row.value);
         let arguments =
             [("name", playground::setting_title(run, row).into()), ("value", value.into())];
         Some(words::say("page-gist-setting", &arguments))
     };
-    let changed = if run.has_story() { Vec::new() } else { changed_settings(run) };
+    let changed = if run.story().is_told() { Vec::new() } else { changed_settings(run) };
     let sentences = changed.iter().take(SETTINGS_MAX).map(sentence).chain([Some(gist.actions)]);
     gist.actions = words::join_sentences(sentences).unwrap_or_default();
     Some(gist)
@@ -38,7 +38,8 @@ fn changed_settings(run: &Session) -> Vec<SettingRow> {
             .concat()
     };
     let changed_from = |scene: &&str| {
-        let usual = rows(&library_scenario(run.protocol(), scene).and_then(Session::open).ok()?);
+        let usual =
+            rows(&library_scenario(run.timeline().protocol(), scene).and_then(Session::open).ok()?);
         let mut own = rows(run);
         own.retain(|row| usual.iter().any(|it| it.setting == row.setting && it.value != row.value));
         Some(own)

@@ -19,7 +19,7 @@ mod remedy;
 
 use crate::actions::allowed::Offer;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{NodeId, Session, StoryPhase};
+use crate::base::lab::{NodeId, StoryPhase};
 use crate::browser::chunk::chunk;
 use crate::glossary::FETCH_DELAY_MS;
 use crate::state::lab_handle::LabHandle;
@@ -97,8 +97,10 @@ chunk!(playground_panel, crate::playground::PLAYGROUND, crate::playground::Playg
 
 /// The protocol of the run, if it has a playground and the options allow that.
 pub(crate) fn offered(lab: &LabHandle, options: &ViewOptions) -> Option<&'static str> {
-    let is_of_library = !lab.has_program() && !lab.read(Session::is_prerecorded);
-    (is_of_library && options.has_playground()).then(|| lab.read(Session::protocol))
+    let is_of_library =
+        !lab.has_program() && !lab.read(|session| session.timeline().is_prerecorded());
+    (is_of_library && options.has_playground())
+        .then(|| lab.read(|session| session.timeline().protocol()))
 }
 
 /// How much of it the run needs now; `None` while the reader follows a story.
@@ -106,8 +108,12 @@ pub(crate) fn extent(lab: &LabHandle, options: &ViewOptions, is_in_text: bool) -
     offered(lab, options)?;
     let needs_story = match lab.story().map(|story| story.state) {
         None => false,
-        Some(StoryPhase::Left(true)) => lab.keeps_story() || lab.read(Session::task).is_some(),
-        Some(StoryPhase::Left(false)) if !lab.read(Session::plays_through) => true,
+        Some(StoryPhase::Left(true)) => {
+            lab.keeps_story() || lab.read(|session| session.story().task()).is_some()
+        }
+        Some(StoryPhase::Left(false)) if !lab.read(|session| session.story().plays_through()) => {
+            true
+        }
         Some(_) => return None,
     };
     Some(if needs_story || is_in_text { Extent::Sentences } else { Extent::Whole })
@@ -115,10 +121,10 @@ pub(crate) fn extent(lab: &LabHandle, options: &ViewOptions, is_in_text: bool) -
 
 /// Loads the chunk, and the protocol's own, which has its sentences; `false` if that fails.
 pub(crate) async fn load(lab: &LabHandle) -> bool {
-    let protocol = lab.read(Session::protocol);
+    let protocol = lab.read(|session| session.timeline().protocol());
     let is_loaded = playground_panel::load().await && load_playground(protocol).await;
     // Another protocol may have been opened meanwhile.
-    let is_wanted = is_loaded && protocol == lab.read(Session::protocol);
+    let is_wanted = is_loaded && protocol == lab.read(|session| session.timeline().protocol());
     if let Some(chunk) = playground_panel::loaded().filter(|_| is_wanted) {
         (chunk.prepare)();
         LOADED_FOR.set(protocol);
@@ -128,5 +134,6 @@ pub(crate) async fn load(lab: &LabHandle) -> bool {
 
 /// The functions, if all is loaded that the playground of this run needs.
 pub(crate) fn loaded(lab: &LabHandle) -> Option<&'static PlaygroundChunk> {
-    playground_panel::loaded().filter(|_| LOADED_FOR.get() == lab.read(Session::protocol))
+    playground_panel::loaded()
+        .filter(|_| LOADED_FOR.get() == lab.read(|session| session.timeline().protocol()))
 }

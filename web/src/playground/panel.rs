@@ -9,13 +9,12 @@ use super::remedy::RemedyButton;
 use super::{Extent, Props, following, gist, origin, other_actions};
 use crate::actions::course_place::{self, offers_solver};
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, Input, Session};
+use crate::base::lab::{Command, Input};
 use crate::base::words;
 use crate::browser::{mount_page, page_url};
 use crate::panel::settings;
 use crate::state::lab_handle::{LabHandle, opened_runs};
 use crate::widgets::icons::{Icon, icon};
-use faultline_lab::captions::what_if_start;
 use faultline_lab::playground::gist::has_senders_title;
 use faultline_lab::playground::{ButtonRow, JournalLine, Narration, fresh_start};
 use std::sync::{Arc, Once};
@@ -80,7 +79,8 @@ fn view_journal(
         0 => narration.journal.clone(),
         earlier => narration.journal[earlier..].into(),
     };
-    let (now, current) = (lab.read(Session::moment).events, current_line(lab, narration));
+    let (now, current) =
+        (lab.read(|session| session.timeline().moment()).events, current_line(lab, narration));
     let happened = lines.partition_point(|line| line.event < now);
     let run = lab.clone();
     let without = send.reform(move |line: JournalLine| other_actions::without(&run, &line));
@@ -95,7 +95,8 @@ fn view_journal(
 pub(super) fn view_outcome(lab: &LabHandle, send: &Callback<UserAction>) -> Html {
     // A replay has no story that it could have left.
     let replayed = lab.shows_changed_run().then_some(0);
-    let what_if = following::shown().zip(lab.read(what_if_start).or(replayed));
+    let what_if =
+        following::shown().zip(lab.read(|session| session.story().what_if_start()).or(replayed));
     let journal = what_if.map(|((narration, _), first)| view_journal(lab, send, &narration, first));
     let dropped = other_actions::view_dropped(lab, send);
     html! { <>{ journal }{ dropped }{ view_explanation(lab, send) }</> }
@@ -124,8 +125,10 @@ pub(crate) fn view_explanation(lab: &LabHandle, send: &Callback<UserAction>) -> 
 
 /// The event of the line of the journal to whose moment the reader has gone back.
 fn current_line(lab: &LabHandle, narration: &Narration) -> Option<u32> {
-    let moment =
-        lab.read(|session| (session.moment() != session.end()).then(|| session.moment()))?;
+    let moment = lab.read(|session| {
+        (session.timeline().moment() != session.timeline().end())
+            .then(|| session.timeline().moment())
+    })?;
     narration.journal.iter().rfind(|line| line.moment == moment).map(|line| line.event)
 }
 
@@ -185,11 +188,12 @@ fn view_origin(props: &Props<'_>) -> Option<Html> {
     let is_chosen =
         props.carried_from.is_none() && (props.options.embed || course_place::open().is_some());
     props.lab.read(|run| {
-        let has_source = !run.title().is_empty() && !has_senders_title(run.opened_scenario());
+        let has_source = !run.timeline().title().is_empty()
+            && !has_senders_title(run.timeline().opened_scenario());
         let is_told = following::gist().is_some();
         let is_shown = !following::began_here() && !is_chosen && has_source && !is_told;
-        let protocol = props.carried_from.unwrap_or(run.protocol());
-        is_shown.then(|| origin::view(protocol, run.title(), props.send))
+        let protocol = props.carried_from.unwrap_or(run.timeline().protocol());
+        is_shown.then(|| origin::view(protocol, run.timeline().title(), props.send))
     })
 }
 
@@ -219,7 +223,7 @@ fn view_start_again(props: &Props<'_>) -> Html {
         let (lab, send) = (props.lab.clone(), props.send.clone());
         move |_: MouseEvent| {
             let Some(start) = following::start(keeps_settings) else { return };
-            let has_ended = lab.read(Session::ended);
+            let has_ended = lab.read(|session| session.story().run_has_ended());
             send.emit(UserAction::PlayInstead(Box::new(start)));
             if has_ended {
                 send.emit(UserAction::Do(Command::Play));

@@ -8,10 +8,11 @@ use crate::browser::chunk::chunk;
 use crate::browser::clock;
 use crate::opening::link_writing::link_writer;
 use crate::opening::scenario_loading::LoadOutcome;
-use crate::state::lab_handle::LabHandle;
+use crate::state::lab_handle::{LabHandle, OpenRun};
 use crate::state::progress;
 use crate::state::waiting_work::WaitingWork;
 use faultline_lab::playground::load_playground;
+use faultline_lab::saved;
 use gloo::timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 
@@ -19,7 +20,9 @@ use wasm_bindgen_futures::spawn_local;
 pub(crate) type Keep = fn(&LabHandle, &str);
 
 static KEEP: Keep = |lab, goal| {
-    progress::change(|progress| lab.read(|session| progress.note_goal(session, goal)));
+    progress::change(|progress| {
+        lab.read_displayed(|session, display| progress.note_goal(session, display.selected, goal))
+    });
 };
 
 chunk!(goal_keeper, crate::playground::reached_goals::KEEP, crate::playground::reached_goals::Keep);
@@ -52,7 +55,9 @@ pub(super) fn note(lab: &LabHandle, goal: &'static str) {
         return keep(lab, goal);
     }
     // The run goes on while the chunk is loaded, so a copy is played up to this moment.
-    let (run, selected) = lab.read(|session| (session.scenario_until_now(), session.selected()));
+    let (run, selected) = lab.read_displayed(|session, display| {
+        (saved::scenario_until_now(session.timeline()), display.selected)
+    });
     spawn_local(store_for_reload(run.clone(), selected, goal));
     spawn_local(async move {
         clock::repeat_until_done(load_keeper).await;
@@ -88,10 +93,10 @@ async fn keep_line(line: &str) -> bool {
 fn keep_copy(run: Scenario, selected: Option<NodeId>, goal: &str) {
     let mut events_left = faultline_lab::course::TASK_EVENTS_MAX;
     if let Some(keep) = goal_keeper::loaded()
-        && let Ok(Some(mut copy)) = Session::replayed(run, &mut events_left)
+        && let Ok(Some(copy)) = Session::replayed(run, &mut events_left)
     {
-        let nodes = copy.scene().nodes.len();
-        copy.select(selected.filter(|node| node.index() < nodes));
-        keep(&LabHandle::new(copy), goal);
+        let lab = LabHandle::new(OpenRun::new(copy));
+        lab.select(selected);
+        keep(&lab, goal);
     }
 }

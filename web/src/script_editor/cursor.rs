@@ -3,7 +3,7 @@
 use super::Props;
 use super::editor::{Editor, Notice};
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, Session, Time};
+use crate::base::lab::{Command, Time};
 use crate::base::words;
 use crate::reader::position;
 use yew::Context;
@@ -30,7 +30,9 @@ impl Editor {
             // They fail only if too many commands wait, and none of these waits.
             let _ = lab.apply(command);
         }
-        self.shown = lab.read(|session| (!session.pending()).then(|| session.moment().time));
+        self.shown = lab.read(|session| {
+            (!session.timeline().pending()).then(|| session.timeline().moment().time)
+        });
         send.emit(UserAction::Redraw);
     }
 
@@ -49,7 +51,9 @@ impl Editor {
     /// the script ends. Returns whether it has moved.
     pub(super) fn follow_run(&mut self, ctx: &Context<Self>) -> bool {
         let lab = &ctx.props().lab;
-        let Some(now) = lab.read(|it| (!it.pending()).then(|| it.moment().time)) else {
+        let Some(now) =
+            lab.read(|it| (!it.timeline().pending()).then(|| it.timeline().moment().time))
+        else {
             return false;
         };
         let Some(before) = self.shown.replace(now).filter(|shown| *shown != now) else {
@@ -57,7 +61,7 @@ impl Editor {
         };
         self.point_at(now);
         if let Some((_, end)) = self.moments.span {
-            let stops = before < end && lab.read(Session::playing);
+            let stops = before < end && lab.read(|session| session.playback().playing());
             let limit = if stops { end } else { self.moments.reach() };
             if now > limit {
                 self.seek(ctx, Some(limit));
@@ -75,14 +79,15 @@ impl Editor {
     /// there and has yet to see what comes of it.
     pub(super) fn play_or_pause(&mut self, ctx: &Context<Self>) {
         let Props { lab, send, .. } = ctx.props();
-        let (playing, now) = lab.read(|session| (session.playing(), session.moment().time));
+        let (playing, now) =
+            lab.read(|session| (session.playback().playing(), session.timeline().moment().time));
         let (false, Some((_, end))) = (playing, self.moments.span) else {
             return send.emit(UserAction::Do(Command::Pause));
         };
-        if lab.read(Session::waits_for_answer) {
+        if lab.read(|session| session.story().waits_for_answer()) {
             self.notice = Some(Notice::Refusal(words::plain("page-script-answer-first")));
         } else if now >= self.moments.reach() || now == end && self.acted_at.take() != Some(now) {
-            let begin = lab.read(|session| session.opened_scenario().story_begin());
+            let begin = lab.read(|session| session.timeline().opened_scenario().story_begin());
             self.seek(ctx, begin.or(self.moments.time_of(1)));
         }
         send.emit(UserAction::Do(Command::Play));

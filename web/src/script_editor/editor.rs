@@ -7,7 +7,7 @@ use super::moments::Moments;
 use super::replay::Replay;
 use super::{Props, examples, opening, picture_actions, written_down};
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, Input, NodeId, Session, Time};
+use crate::base::lab::{Command, Input, NodeId, Time};
 use crate::base::words;
 use crate::browser::crash_guard::{CrashGuard, has_crashed};
 use crate::browser::page_url;
@@ -151,7 +151,8 @@ impl Component for Editor {
         if written.is_some() {
             draft.store_as_new();
         }
-        let resumed = ctx.props().resumes.then(|| lab.read(Session::moment).time);
+        let resumed =
+            ctx.props().resumes.then(|| lab.read(|session| session.timeline().moment()).time);
         Self {
             host: NodeRef::default(),
             field: None,

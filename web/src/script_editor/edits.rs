@@ -13,7 +13,11 @@ const PLACING_MS: u32 = 300;
 
 /// Where each node was put.
 pub(super) fn places(session: &Session) -> Vec<Option<[u16; 2]>> {
-    (0..).map(NodeId).take(session.nodes()).map(|node| session.node_place(node)).collect()
+    (0..)
+        .map(NodeId)
+        .take(session.timeline().nodes())
+        .map(|node| session.timeline().node_place(node))
+        .collect()
 }
 
 impl Editor {
@@ -70,7 +74,7 @@ impl Editor {
 
     /// A time with few digits that has the same picture, and passes no line.
     fn short_time(&self, ctx: &Context<Self>, earliest: Time) -> Time {
-        let short = ctx.props().lab.read(|session| session.short_time(earliest));
+        let short = ctx.props().lab.read(|session| session.timeline().short_time(earliest));
         let mut times = self.replay.lines().iter().map(|line| line.at);
         times.find(|at| (earliest..short).contains(at)).unwrap_or(short)
     }
@@ -79,7 +83,9 @@ impl Editor {
     fn moment_to_edit(&mut self, ctx: &Context<Self>) -> Option<Time> {
         let error = self.replay.remarks().iter().find(|remark| remark.kind == RemarkKind::Error);
         let error = error.filter(|error| error.line <= self.line || self.moments.span.is_none());
-        let Some(error) = error else { return Some(ctx.props().lab.read(Session::moment).time) };
+        let Some(error) = error else {
+            return Some(ctx.props().lab.read(|session| session.timeline().moment()).time);
+        };
         let refusal = words::say("page-script-fix-first", &[("line", error.line.into())]);
         self.notice = Some(Notice::Refusal(refusal));
         None
@@ -134,7 +140,7 @@ impl Editor {
         let mut line = self.line;
         self.with_field(|field| line = field.rewrite(text));
         (self.line, self.typed_line) = (line, None);
-        self.stays_at = Some(ctx.props().lab.read(Session::moment).time);
+        self.stays_at = Some(ctx.props().lab.read(|session| session.timeline().moment()).time);
         self.draft.change(text.into());
         self.read(ctx);
     }

@@ -6,7 +6,7 @@ use crate::base::words;
 use crate::stage::tools::tool_button;
 use crate::state::lab_handle::LabHandle;
 use crate::widgets::icons::Icon;
-use faultline_lab::{request_form, script, writing};
+use faultline_lab::{describe, request_form, script, writing};
 use yew::prelude::*;
 
 /// The largest value that a new request gets.
@@ -16,7 +16,7 @@ const VALUE_MAX: u32 = 99;
 pub(super) fn tools(lab: &LabHandle, active: Option<Tool>, send: &Callback<UserAction>) -> Html {
     let request = lab.read(request_form::all).into_iter().next().map(|form| form.name);
     let timeout = words::plain("page-script-timeout");
-    let has_timers = lab.read(|session| !session.about().timers.is_empty());
+    let has_timers = lab.read(|session| !session.timeline().about().timers.is_empty());
     html! {
         <div class="script-tools">
             if let Some(name) = request {
@@ -52,10 +52,11 @@ pub(super) fn needs_time(input: &Input) -> bool {
 /// Fires the timer that `times out` means, or else another one that is running at the node.
 pub(super) fn timeout(session: &Session, text: &str, node: NodeId) -> Option<Input> {
     let usual = script::glossary(text)?.timer;
-    let timers = session.node_panel(node)?.actions.into_iter().filter_map(|action| {
-        let is_other = Some(action.input.fired_timer()?) != usual;
-        Some((is_other, action.input))
-    });
+    let timers =
+        describe::node_panel(session.timeline(), node)?.actions.into_iter().filter_map(|action| {
+            let is_other = Some(action.input.fired_timer()?) != usual;
+            Some((is_other, action.input))
+        });
     Some(timers.min_by_key(|(is_other, _)| *is_other)?.1)
 }
 

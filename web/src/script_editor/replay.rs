@@ -10,6 +10,7 @@ use crate::actions::user_actions::UserAction;
 use crate::base::lab::{Command, Session, Time};
 use crate::browser::crash_guard::CrashGuard;
 use crate::dialog::script_link::UNPLAYABLE;
+use crate::state::lab_handle::OpenRun;
 use faultline_lab::script::{self, Line, OutlineLine, Played, Remark};
 use gloo::timers::callback::Timeout;
 use js_sys::Date;
@@ -125,7 +126,8 @@ impl Editor {
         }
         let was_at_line = self.shown == self.moments.time_of(self.line);
         let (Props { lab, send, .. }, before) = (ctx.props(), self.shown);
-        let is_resting = lab.read(|it| !it.playing() && Some(it.moment().time) == before);
+        let is_resting =
+            lab.read(|it| !it.playback().playing() && Some(it.timeline().moment().time) == before);
         self.replay.play(self.draft.text());
         if self.show_run(ctx) || was_at_line && is_resting {
             self.seek(ctx, self.moments.time_of(self.line));
@@ -140,7 +142,7 @@ impl Editor {
         let Props { lab, send, .. } = ctx.props();
         let Some(played) = &self.replay.played else { return false };
         let Some(scenario) = &played.scenario else {
-            self.moments.forget_lines(lab.read(Session::moment).time);
+            self.moments.forget_lines(lab.read(|session| session.timeline().moment()).time);
             return false;
         };
         self.moments = Moments::new(&self.replay.outline, played, self.replay.timed_from);
@@ -148,7 +150,7 @@ impl Editor {
         if is_another {
             let Ok(mut session) = Session::open(scenario.clone()) else { return false };
             session.tell_story();
-            lab.replace(session);
+            lab.replace(OpenRun::new(session));
             send.emit(UserAction::RunReplaced);
         }
         UNPLAYABLE.set(played.error().map(|_| self.draft.text().clone()));
@@ -158,7 +160,7 @@ impl Editor {
 
     /// The picture stays, but no line leads to a moment of it any more.
     fn forget_run(&mut self, ctx: &Context<Self>) {
-        self.moments.forget_lines(ctx.props().lab.read(Session::moment).time);
+        self.moments.forget_lines(ctx.props().lab.read(|session| session.timeline().moment()).time);
         self.replay = Replay::default();
         self.show_remarks();
     }

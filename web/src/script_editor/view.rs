@@ -5,7 +5,7 @@ use super::examples::{self, Examples};
 use super::name_dialog::NameDialog;
 use super::{Props, drafts, remarks};
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, Session, protocol_title};
+use crate::base::lab::{Command, protocol_title};
 use crate::base::words;
 use crate::dialog::manual;
 use crate::opening::banners::loading_text;
@@ -127,7 +127,9 @@ impl Editor {
             || html! { <p class="script-advice">{ words::plain("page-script-no-caption") }</p> };
         // There may be captions after the line that has the problem.
         let explanation = (telling.is_none() && self.problem.is_none()).then(advice);
-        let asks = lab.read(|it| it.opened_scenario().steps.iter().any(|it| it.question.is_some()));
+        let asks = lab.read(|it| {
+            it.timeline().opened_scenario().steps.iter().any(|it| it.question.is_some())
+        });
         html! {
             <div class={classes!("script-preview", asks.then_some("with-question"))}>
                 <Reader layout={Layout::Preview} {telling} {explanation} send={send.clone()}
@@ -140,13 +142,14 @@ impl Editor {
     fn view_moment(&self, ctx: &Context<Self>) -> Html {
         let Props { lab, view_version, send, .. } = ctx.props();
         let step = |sign, word, to| round_button(send, sign, word, "", Some(UserAction::Do(to)));
+        let now = lab.read(|session| session.timeline().moment().time);
         html! {
             <div class="script-moment">
                 { step(Icon::StepBack, "page-step-back", Command::StepBack) }
                 { step(Icon::StepForward, "page-step-on", Command::StepForward) }
                 <Timeline lab={lab.clone()} view_version={*view_version} send={send.clone()}
                     until={self.moments.reach()} playback_refs={self.playback_refs.clone()} />
-                <span class="clock">{ words::clock(lab.read(Session::moment).time) }</span>
+                <span class="clock">{ words::clock(now) }</span>
                 <button type="button" class="secondary-button"
                     onclick={ctx.link().callback(|_| Msg::AddCaption)}>
                     { words::plain("page-script-add-caption") }

@@ -29,7 +29,7 @@ struct Searches {
 
 impl Searches {
     fn about(session: &Session) -> Self {
-        let kept = KEPT.take().filter(|kept| kept.protocol == session.protocol());
+        let kept = KEPT.take().filter(|kept| kept.protocol == session.timeline().protocol());
         let mut searches = kept.unwrap_or_else(|| Self::new(session));
         // The questions remain about the reader's own run while its counter-example is open.
         let shows = |run| has_settings_of(session, run);
@@ -48,7 +48,7 @@ impl Searches {
         if let Some(every_order) = EveryOrder::about(session) {
             methods.insert(0, Box::new(every_order));
         }
-        Self { protocol: session.protocol(), methods, chosen: 0 }
+        Self { protocol: session.timeline().protocol(), methods, chosen: 0 }
     }
 }
 

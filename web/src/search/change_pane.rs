@@ -4,7 +4,7 @@ use super::parts;
 use super::slices::Slices;
 use crate::actions::keyboard_shortcuts::focus;
 use crate::answer::{AnswerCard, PaneProps, play_button};
-use crate::base::lab::{Scenario, Session};
+use crate::base::lab::Scenario;
 use crate::base::words;
 use crate::why::CodeLine;
 use faultline_lab::ask::changes::{self, Change, Finding, Inquiry, Verdict};
@@ -47,7 +47,8 @@ impl Component for ChangePane {
     type Properties = PaneProps;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let original = Scenario::plain(ctx.props().lab.read(Session::protocol), 1);
+        let original =
+            Scenario::plain(ctx.props().lab.read(|session| session.timeline().protocol()), 1);
         let mut pane = Self {
             lines: original.as_ref().map(algorithm_lines).unwrap_or_default(),
             change: None,
@@ -139,7 +140,8 @@ impl ChangePane {
     /// Makes the change with this id the only one. With an empty id there is none.
     fn choose(&mut self, ctx: &Context<Self>, id: &str) {
         self.asked = None;
-        self.change = changes::change(ctx.props().lab.read(Session::protocol), id).ok();
+        self.change =
+            changes::change(ctx.props().lab.read(|session| session.timeline().protocol()), id).ok();
         let is_unknown = self.change.is_none() && !id.is_empty();
         self.error = is_unknown.then(|| words::plain("page-change-unknown"));
         for wording in self.lines.iter_mut().flat_map(|line| &mut line.wordings) {

@@ -30,7 +30,8 @@ pub(super) struct EveryOrder {
 impl EveryOrder {
     /// `None` if the protocol has no questions.
     pub(super) fn about(session: &Session) -> Option<Self> {
-        let questions = Some(explore::questions(session.protocol())).filter(|it| !it.is_empty())?;
+        let questions =
+            Some(explore::questions(session.timeline().protocol())).filter(|it| !it.is_empty())?;
         Some(Self {
             more_rules: questions[0].more_rules(),
             more_bounds: questions[0].more_bounds(),

@@ -26,7 +26,7 @@ pub(crate) static PANES: &[Pane] = &[
     Pane {
         id: "spread",
         title: "page-spread-title",
-        is_offered: |session| spread::is_offered(session.protocol()),
+        is_offered: |session| spread::is_offered(session.timeline().protocol()),
         view: |props| html! { <SpreadPane ..props /> },
     },
     Pane {
@@ -38,7 +38,7 @@ pub(crate) static PANES: &[Pane] = &[
     Pane {
         id: "change",
         title: "page-change-title",
-        is_offered: |session| changes::is_offered(session.protocol()),
+        is_offered: |session| changes::is_offered(session.timeline().protocol()),
         view: |props| html! { <ChangePane ..props /> },
     },
 ];

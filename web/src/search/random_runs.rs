@@ -4,6 +4,7 @@ use super::method::{Change, Method, RuleOption};
 use super::parts;
 use crate::base::lab::{PropertyRow, Scenario, Session};
 use crate::base::words;
+use faultline_lab::describe;
 use faultline_lab::random_question::{FoundRun, RandomQuestion};
 use faultline_lab::settings::{SettingRow, SettingUnit};
 use faultline_lab::violation_search::{SearchState, ViolationSearch};
@@ -29,7 +30,10 @@ impl RandomRuns {
         };
         Self {
             question: RandomQuestion::about(session),
-            properties: session.properties().into_iter().map(property).collect(),
+            properties: describe::properties(session.timeline())
+                .into_iter()
+                .map(property)
+                .collect(),
             search: None,
             runs: None,
             inputs_left: None,

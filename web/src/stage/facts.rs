@@ -5,12 +5,13 @@ use crate::actions::course_place::is_graded;
 use crate::actions::user_actions::Selection;
 use crate::base::lab::{NodeId, Session};
 use crate::browser::chunk::chunk;
+use faultline_lab::DisplayState;
 use faultline_lab::cards::{self, Card, Foresight};
 use faultline_lab::playground::{KnobOffer, knobs_at};
 
 /// The functions of the chunk.
 pub(crate) struct FactsChunk {
-    pub(super) card: fn(&Session, Selection) -> Option<Card>,
+    pub(super) card: fn(&Session, &DisplayState, Selection) -> Option<Card>,
     pub(super) knobs_at: fn(&Session, NodeId) -> Vec<KnobOffer>,
 }
 
@@ -19,10 +20,10 @@ static FACTS: FactsChunk = FactsChunk { card, knobs_at };
 chunk!(card_facts, crate::stage::facts::FACTS, crate::stage::facts::FactsChunk);
 
 /// The facts about a message, a node or a client at this moment.
-pub(crate) fn card(session: &Session, subject: Selection) -> Option<Card> {
+pub(crate) fn card(session: &Session, display: &DisplayState, subject: Selection) -> Option<Card> {
     let foresight = if is_graded() { Foresight::Withheld } else { Foresight::Allowed };
     match subject {
-        Selection::Node(node) => cards::of_node(session, node),
+        Selection::Node(node) => cards::of_node(session, display, node),
         Selection::Message(id) => cards::of_message(session, &id, foresight),
         Selection::Sent(event) => cards::of_sending(session, event, foresight),
         Selection::Client(client) => cards::of_client(session, client),

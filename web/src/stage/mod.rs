@@ -9,7 +9,7 @@ pub(crate) mod tools;
 
 use crate::actions::allowed::{Allowed, Inspection, Offer};
 use crate::actions::user_actions::{LowerView, Selection, Tool, UserAction};
-use crate::base::lab::{NodeId, Session};
+use crate::base::lab::NodeId;
 use crate::base::words;
 use crate::browser::live_region::Announcement;
 use crate::diagram::painter::Painter;
@@ -61,7 +61,8 @@ pub(crate) struct Props {
 impl Props {
     /// A recording has no tools, but is read through the menu *View*.
     fn has_only_views(&self) -> bool {
-        self.allowed.inspection >= Inspection::State && self.lab.read(Session::is_recording)
+        self.allowed.inspection >= Inspection::State
+            && self.lab.read(|session| session.timeline().is_recording())
     }
 }
 

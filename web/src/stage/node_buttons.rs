@@ -3,10 +3,10 @@
 use super::arrow_keys::{Sweep, direction_of};
 use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::{Selection, UserAction};
-use crate::base::lab::{Condition, NodeId, SceneNode, Session};
+use crate::base::lab::{Condition, NodeId, SceneNode};
 use crate::base::node_names::NodeNames;
 use crate::base::words::{self, TextArgument};
-use faultline_lab::settings;
+use faultline_lab::{describe, settings};
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -64,8 +64,11 @@ impl Component for NodeButtons {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let Props { stage, list } = ctx.props();
-        let (scene, absent) = stage.lab.read(|session| (session.scene(), session.absent_nodes()));
-        let (protocol, names) = (stage.lab.read(Session::protocol), stage.lab.names());
+        let (scene, absent) = stage.lab.read(|session| {
+            (describe::scene(session.timeline()), session.timeline().absent_nodes())
+        });
+        let (protocol, names) =
+            (stage.lab.read(|session| session.timeline().protocol()), stage.lab.names());
         let ids = scene.nodes.iter().map(|node| node.id);
         let present: Vec<usize> =
             ids.filter(|id| !absent.contains(id)).map(NodeId::index).collect();

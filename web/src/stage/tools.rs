@@ -3,18 +3,19 @@
 use super::{Props, Slots};
 use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::{Tool, UserAction};
-use crate::base::lab::{Command, Input, Session};
+use crate::base::lab::{Command, Input};
 use crate::base::words;
 use crate::widgets::icons::{Icon, icon};
+use faultline_lab::describe;
 use yew::prelude::*;
 
 /// The protocol's actions or else Request, then Partition, Crash, Step by step and Heal.
 pub(super) fn view(props: &Props, slots: &Slots) -> Html {
     let (any_cut, is_holding) = props.lab.read(|session| {
-        let network = session.simulated_network();
+        let network = session.timeline().simulated_network();
         (!network.sides().is_empty() || !network.cuts().is_empty(), network.holding())
     });
-    let hidden_messages = props.lab.read(Session::hidden_messages);
+    let hidden_messages = props.lab.read(|session| describe::hidden_messages(session.timeline()));
     let onclick = |action: UserAction| props.send.reform(move |_: MouseEvent| action.clone());
     let tool = |tool: Tool, sign: Icon, label: &str| {
         tool_button(tool, sign, words::plain(label), props.tool, &props.send)
@@ -26,8 +27,10 @@ pub(super) fn view(props: &Props, slots: &Slots) -> Html {
     };
     let (lab, send) = (props.lab.clone(), props.send.clone());
     let switch = Callback::from(move |_| {
-        let resumes = lab.read(Session::is_step_by_step);
-        send.emit(UserAction::Do(Command::Intervene(lab.read(Session::step_by_step_switch))));
+        let resumes = lab.read(|session| session.timeline().is_step_by_step());
+        send.emit(UserAction::Do(Command::Intervene(
+            lab.read(|session| session.timeline().step_by_step_switch()),
+        )));
         if resumes {
             send.emit(UserAction::Do(Command::Play));
         }

@@ -1,5 +1,6 @@
 //! The page's access to the lab: one session and one diagram, shared by all parts of the page.
 
+mod open_run;
 mod restarts;
 mod story;
 
@@ -12,12 +13,15 @@ use crate::diagram::geometry::Point;
 use crate::diagram::painter::Painter;
 use crate::state::playable::Playable;
 use crate::state::time_scale::CoarseTime;
+use faultline_lab::picture::Picture;
 use faultline_lab::playground::{Follower, Narration};
-use faultline_lab::settings;
+use faultline_lab::{DisplayState, describe, saved, settings};
 use faultline_wasm::view_options::ViewOptions;
-use std::cell::{Cell, RefCell};
+use std::cell::{Cell, RefCell, RefMut};
 use std::rc::Rc;
 use yew::Callback;
+
+pub(crate) use open_run::OpenRun;
 
 thread_local! {
     static OPENED: Cell<u32> = const { Cell::new(0) };
@@ -39,9 +43,9 @@ pub(crate) fn is_change(command: &Command) -> bool {
 pub(crate) struct LabHandle(Rc<LabState>);
 
 struct LabState {
-    session: RefCell<Session>,
+    run: RefCell<OpenRun>,
     /// The run as it was before its settings were changed; after the way back, the changed one.
-    earlier: RefCell<Option<Session>>,
+    earlier: RefCell<Option<OpenRun>>,
     /// How many interventions the changed run had at first.
     planned: Cell<usize>,
     /// Whether the changed run is shown.
@@ -68,7 +72,7 @@ struct LabState {
 pub(crate) struct ViewVersion {
     /// Rises with every scenario that is opened.
     pub(crate) epoch: u32,
-    /// The revision of the session.
+    /// The revision of the session and the selection.
     pub(crate) revision: u64,
     /// How many events have happened at the current moment.
     pub(crate) events: u32,
@@ -84,15 +88,15 @@ impl PartialEq for LabHandle {
 
 impl LabHandle {
     /// Wraps the session that the page opens, as opposed to one that it is compared with.
-    pub(crate) fn open(session: Session) -> Self {
+    pub(crate) fn open(run: OpenRun) -> Self {
         OPENED.set(OPENED.get().wrapping_add(1));
-        Self::new(session)
+        Self::new(run)
     }
 
     /// Wraps a session. There is no diagram yet.
-    pub(crate) fn new(session: Session) -> Self {
+    pub(crate) fn new(run: OpenRun) -> Self {
         Self(Rc::new(LabState {
-            session: RefCell::new(session),
+            run: RefCell::new(run),
             earlier: RefCell::new(None),
             planned: Cell::new(0),
             shows_changed: Cell::new(false),
@@ -110,16 +114,33 @@ impl LabHandle {
 
     /// Reads the session.
     pub(crate) fn read<R>(&self, read: impl FnOnce(&Session) -> R) -> R {
-        read(&self.0.session.borrow())
+        read(&self.0.run.borrow().session)
+    }
+
+    /// Reads the session together with what is displayed of it.
+    pub(crate) fn read_displayed<R>(&self, read: impl FnOnce(&Session, &DisplayState) -> R) -> R {
+        let run = self.0.run.borrow();
+        read(&run.session, &run.display)
+    }
+
+    fn session_mut(&self) -> RefMut<'_, Session> {
+        RefMut::map(self.0.run.borrow_mut(), |run| &mut run.session)
+    }
+
+    /// The picture of the current moment on a stage of this size.
+    pub(crate) fn picture(&self, size: Point) -> Picture {
+        self.read_displayed(|session, display| {
+            describe::picture_with(session, display, loaded_figures(), size)
+        })
     }
 
     /// What there is to show now. `epoch` is the number of the scenario on this page.
     pub(crate) fn view_version(&self, epoch: u32) -> ViewVersion {
         self.read(|session| ViewVersion {
             epoch,
-            revision: session.revision(),
-            events: session.moment().events,
-            time: CoarseTime::of(session.moment().time),
+            revision: self.0.run.borrow().revision(),
+            events: session.timeline().moment().events,
+            time: CoarseTime::of(session.timeline().moment().time),
         })
     }
 
@@ -140,13 +161,13 @@ impl LabHandle {
         if is_change(&command) {
             self.0.has_change.set(true);
         }
-        let mut session = self.0.session.borrow_mut();
+        let mut session = self.session_mut();
         session.apply(command).map_err(|error| error.to_string())
     }
 
     /// Sends a command. If it lets the run play, the story plays `through` or waits for its reader.
     pub(crate) fn go_on(&self, command: Command, through: bool) -> Result<(), String> {
-        self.0.session.borrow_mut().go_on(command, through)
+        self.session_mut().go_on(command, through)
     }
 
     fn note_intervention(&self, command: &Command) {
@@ -160,7 +181,7 @@ impl LabHandle {
     /// Whether the user has changed the run or its presentation since the last call. A change that
     /// waits for a replay counts once it has happened.
     pub(crate) fn take_change(&self) -> bool {
-        !self.read(Session::pending) && self.0.has_change.take()
+        !self.read(|session| session.timeline().pending()) && self.0.has_change.take()
     }
 
     /// Whether the reader has made the last change to the run.
@@ -170,12 +191,17 @@ impl LabHandle {
 
     /// Notes that the run comes from someone else's link.
     pub(crate) fn mark_received(&self) {
-        faultline_lab::received::mark(&mut self.0.session.borrow_mut());
+        self.0.run.borrow_mut().mark_received();
+    }
+
+    /// Whether someone else has made the run that was opened.
+    pub(crate) fn is_received(&self) -> bool {
+        self.0.run.borrow().display.is_received
     }
 
     /// Sends the commands that the view options ask for when the page opens.
     pub(crate) fn start(&self, options: &ViewOptions, through: bool) -> Result<(), String> {
-        self.0.session.borrow_mut().start(options, through)
+        self.session_mut().start(options, through)
     }
 
     /// Lets a handler of the embedding interface turn a request of the host into commands.
@@ -185,7 +211,7 @@ impl LabHandle {
         request: Request,
     ) -> Reply {
         let before = self.is_readers_work().then(|| self.read(settings::intervention_count));
-        let reply = handler(&mut self.0.session.borrow_mut(), request);
+        let reply = handler(&mut self.session_mut(), request);
         let is_unchanged = |before| before == self.read(settings::intervention_count);
         self.0.is_readers_work.set(before.is_some_and(is_unchanged));
         if !self.is_readers_work() {
@@ -196,24 +222,25 @@ impl LabHandle {
 
     /// What is going on at this moment. The next picture points at it.
     pub(crate) fn follow(&self, follower: &mut Follower) -> Option<Narration> {
-        follower.follow(&mut self.0.session.borrow_mut())
+        let run = &mut *self.0.run.borrow_mut();
+        follower.follow(&mut run.session, &mut run.display)
     }
 
     /// Shows another view of the protocol. Like the next two, it does not change the run.
     pub(crate) fn set_view(&self, id: &str) {
         self.0.has_change.set(true);
-        self.0.session.borrow_mut().set_focus(id);
+        self.session_mut().set_focus(id);
     }
 
     /// Tells the views which node is selected.
     pub(crate) fn select(&self, node: Option<NodeId>) {
-        self.0.session.borrow_mut().select(node);
+        self.0.run.borrow_mut().select(node);
     }
 
     /// Puts a node at a place, or with `None` where the layout has it.
     pub(crate) fn place_node(&self, node: NodeId, place: Option<[u16; 2]>) {
         self.0.has_change.set(true);
-        self.0.session.borrow_mut().place_node(node, place);
+        self.session_mut().place_node(node, place);
         if place.is_some() {
             self.draw_next_at_once();
         }
@@ -221,12 +248,12 @@ impl LabHandle {
 
     /// Puts a node back where it was before the reader moved it.
     pub(crate) fn put_node_back(&self, node: NodeId) {
-        self.place_node(node, self.read(|session| session.home_place(node)));
+        self.place_node(node, self.read(|session| session.timeline().home_place(node)));
     }
 
     /// Replaces the session by that of another scenario, and returns the run that was open.
-    pub(crate) fn replace(&self, session: Session) -> Self {
-        let other = Self::new(session);
+    pub(crate) fn replace(&self, run: OpenRun) -> Self {
+        let other = Self::new(run);
         self.swap(&other);
         other
     }
@@ -235,7 +262,7 @@ impl LabHandle {
     pub(crate) fn swap(&self, other: &Self) {
         OPENED.set(OPENED.get().wrapping_add(1));
         let (own, other) = (&self.0, &other.0);
-        own.session.swap(&other.session);
+        own.run.swap(&other.run);
         own.earlier.swap(&other.earlier);
         own.planned.swap(&other.planned);
         own.restarts.swap(&other.restarts);
@@ -248,7 +275,7 @@ impl LabHandle {
 
     /// See `Session::inherit_undo`.
     pub(crate) fn inherit_undo(&self, origin: &Self) {
-        origin.read(|origin| self.0.session.borrow_mut().inherit_undo(origin));
+        origin.read(|origin| self.session_mut().inherit_undo(origin));
     }
 
     /// Whether there is a run as it was before its settings were changed.
@@ -263,7 +290,7 @@ impl LabHandle {
 
     /// The scenario of that run.
     pub(crate) fn earlier_scenario(&self) -> Option<Scenario> {
-        self.0.earlier.borrow().as_ref().map(Session::scenario)
+        self.0.earlier.borrow().as_ref().map(|run| saved::scenario(run.session.timeline()))
     }
 
     /// Goes back to that run. Returns whether there was one.
@@ -271,7 +298,7 @@ impl LabHandle {
         let mut earlier = self.0.earlier.borrow_mut();
         let Some(other) = earlier.as_mut() else { return false };
         // The changed run is kept in its place, for *Two runs*.
-        std::mem::swap(&mut *self.0.session.borrow_mut(), other);
+        std::mem::swap(&mut *self.0.run.borrow_mut(), other);
         drop(earlier);
         self.0.restarts.take();
         self.0.has_change.set(true);
@@ -283,12 +310,13 @@ impl LabHandle {
     /// Whether the run has a story, or had one before its settings were changed.
     pub(crate) fn has_story(&self) -> bool {
         let earlier = self.0.earlier.borrow();
-        self.read(Session::has_story) || earlier.as_ref().is_some_and(Session::has_story)
+        self.read(|session| session.story().is_told())
+            || earlier.as_ref().is_some_and(|run| run.session.story().is_told())
     }
 
     /// Whether the nodes run a user's program.
     pub(crate) fn has_program(&self) -> bool {
-        self.read(Session::has_program)
+        self.read(|session| session.timeline().has_program())
     }
 
     /// The diagram forgets the run before.
@@ -302,8 +330,8 @@ impl LabHandle {
     pub(crate) fn advance(&self, elapsed_ms: f64) -> bool {
         /// How many events of a long seek are replayed in one frame.
         const EVENTS_PER_FRAME: u32 = 4_000;
-        let mut session = self.0.session.borrow_mut();
-        let seeking = session.pending();
+        let mut session = self.session_mut();
+        let seeking = session.timeline().pending();
         if seeking {
             session.work(EVENTS_PER_FRAME);
         }
@@ -316,7 +344,7 @@ impl LabHandle {
     pub(crate) fn advance_without_motion(&self, elapsed_ms: f64) {
         const FRAME_MS: f64 = 16.0;
         if self.0.pace.get() >= 1.0 {
-            let mut session = self.0.session.borrow_mut();
+            let mut session = self.session_mut();
             if self.0.is_catching.get() {
                 return session.tick_in_steps(elapsed_ms);
             }
@@ -364,29 +392,26 @@ impl LabHandle {
         let is_moving = self.with_painter(|painter| {
             // The prerendered opening was drawn for a stage of another size.
             if let Some([width, height]) = mount_page::take_opening_size() {
-                let seen = self.read(|session| {
-                    session.picture_with(loaded_figures(), Point::new(width, height))
-                });
+                let seen = self.picture(Point::new(width, height));
                 painter.animator.start_from(seen, painter.viewport.size);
             }
             if self.read(|session| painter.continuity.is_broken_by(session)) {
                 painter.animator.interrupt();
             }
-            let picture = self.read(|session| {
-                session.picture_with(loaded_figures(), painter.viewport.picture_size())
-            });
+            let picture = self.picture(painter.viewport.picture_size());
             painter.draw(picture, clock::now_ms());
             painter.is_moving
         });
         // A run that plays or catches up is drawn again anyway.
-        let needs_frame = is_moving == Some(true) && !self.read(Session::playing);
+        let needs_frame =
+            is_moving == Some(true) && !self.read(|session| session.playback().playing());
         if needs_frame && !self.0.awaits_frame.replace(true) {
             let lab = Rc::downgrade(&self.0);
             wasm_bindgen_futures::spawn_local(async move {
                 clock::next_frame().await;
                 let Some(lab) = lab.upgrade().map(Self) else { return };
                 lab.0.awaits_frame.set(false);
-                if !lab.read(|session| session.playing() || session.is_catching_up()) {
+                if !lab.read(|session| session.playback().playing() || session.is_catching_up()) {
                     lab.draw();
                 }
             });

@@ -64,7 +64,7 @@ impl Playable for Session {
     }
 
     fn opening_command(&self) -> Option<Command> {
-        Session::opening_command(self)
+        self.story().opening_command()
     }
 
     fn rest_at_step(&mut self) {
@@ -76,7 +76,7 @@ impl Playable for Session {
     }
 
     fn playing(&self) -> bool {
-        Session::playing(self)
+        self.playback().playing()
     }
 }
 

@@ -6,6 +6,7 @@ use crate::base::lab::Scenario;
 use crate::state::lab_handle::LabHandle;
 use faultline_lab::course::{Item, StoryResult};
 use faultline_lab::results::story_result;
+use faultline_lab::saved;
 use faultline_lab::swarm::SwarmSession;
 use std::cell::{Cell, RefCell};
 
@@ -52,7 +53,9 @@ pub(crate) fn result() -> Option<StoryResult> {
 /// Its scenario, unless it is a recording.
 pub(crate) fn scenario() -> Option<Scenario> {
     match lab() {
-        Some(lab) => lab.read(|session| (!session.is_recording()).then(|| session.scenario())),
+        Some(lab) => lab.read(|session| {
+            (!session.timeline().is_recording()).then(|| saved::scenario(session.timeline()))
+        }),
         None => SWARM.with_borrow(|swarm| Some(swarm.as_ref()?.0.clone())),
     }
 }

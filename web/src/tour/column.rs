@@ -8,7 +8,7 @@ use crate::actions::focus_keeper::OPEN_QUESTION;
 use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::tour_place::TourPlace;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, Session, TaskState, Tempo};
+use crate::base::lab::{Command, TaskState, Tempo};
 use crate::base::words;
 use crate::browser::page_url;
 use crate::glossary::marked;
@@ -76,7 +76,7 @@ pub(super) fn Column(props: &Props) -> Html {
 
 /// Lets the run cut to its next caption, or gives it its usual speed back.
 fn skip_motion(lab: &LabHandle, skips: bool) {
-    if skips != (lab.read(Session::tempo) == WITHOUT_MOTION) {
+    if skips != (lab.read(|session| session.playback().tempo()) == WITHOUT_MOTION) {
         let usual = page_url::view_options().speed.map_or(Tempo::Adaptive, Tempo::Fixed);
         // Any speed is allowed.
         let _ = lab.apply(Command::Tempo(if skips { WITHOUT_MOTION } else { usual }));

@@ -28,7 +28,7 @@ pub(super) fn ClientView(props: &LowerViewProps) -> Html {
     let (operations, linearizability) = recorded.unwrap_or_else(|| {
         props.lab.read(|session| client_operations::latest(session, OPERATIONS_MAX))
     });
-    let now = props.lab.read(|session| session.moment().time);
+    let now = props.lab.read(|session| session.timeline().moment().time);
     let verdict = match &linearizability {
         _ if operations.is_empty() => words::plain("page-client-view-none"),
         Linearizability::Holds => words::plain("page-client-view-hold"),

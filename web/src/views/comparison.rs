@@ -13,9 +13,11 @@ use crate::base::node_names::NodeNames;
 use crate::base::words;
 use crate::browser::run_chunks::load_protocol;
 use crate::diagram::painter::Painter;
-use crate::state::lab_handle::LabHandle;
+use crate::state::lab_handle::{LabHandle, OpenRun};
 use crate::widgets::shared_widgets::close_button;
-use faultline_lab::{Cost, Span, UnlikeEntry, comparison, other_protocol, settings};
+use faultline_lab::{
+    Cost, Span, UnlikeEntry, comparison, describe, other_protocol, saved, settings,
+};
 use gloo::render::{AnimationFrame, request_animation_frame};
 use std::cell::Cell;
 use wasm_bindgen::JsCast;
@@ -122,10 +124,9 @@ impl Component for ComparisonView {
             other.set_painter(Some(Painter::new(&svg)));
             is_new = true;
         }
-        let is_behind = ctx
-            .props()
-            .lab
-            .read(|one| other.read(|other| other.pending() || follow(other, one).is_some()));
+        let is_behind = ctx.props().lab.read(|one| {
+            other.read(|other| other.timeline().pending() || follow(other, one).is_some())
+        });
         if is_new || is_behind || ctx.props().playing {
             self.request_frame(ctx);
         }
@@ -182,7 +183,7 @@ impl ComparisonView {
         });
         match opened {
             Ok((session, remark)) => {
-                self.other = Some(LabHandle::new(session));
+                self.other = Some(LabHandle::new(OpenRun::new(session)));
                 self.remark = remark;
             }
             Err(reason) => {
@@ -204,7 +205,7 @@ impl ComparisonView {
         other.advance(0.0);
         other.with_painter(Painter::measure);
         other.draw();
-        let moves = other.read(Session::pending);
+        let moves = other.read(|session| session.timeline().pending());
         if moves || ctx.props().playing {
             self.request_frame(ctx);
         }
@@ -286,20 +287,20 @@ impl ComparisonView {
 
 /// What the other run has to do to be in step with the one on the stage.
 fn follow(other: &Session, one: &Session) -> Option<Command> {
-    let time = one.moment().time;
-    if other.pending() {
+    let time = one.timeline().moment().time;
+    if other.timeline().pending() {
         return None;
     }
-    if other.end().time < time {
+    if other.timeline().end().time < time {
         // A run that is as long as a run may be stays at its end.
-        return (!other.ended()).then_some(Command::RunTo(time));
+        return (!other.story().run_has_ended()).then_some(Command::RunTo(time));
     }
     let moment = comparison::moment_in_step(other, one);
-    (other.moment() != moment).then_some(Command::Seek(moment))
+    (other.timeline().moment() != moment).then_some(Command::Seek(moment))
 }
 
 fn branch_and_interventions(session: &Session) -> (Option<u32>, usize) {
-    let current = session.branches().into_iter().find(|branch| branch.current);
+    let current = describe::branches(session.timeline()).into_iter().find(|branch| branch.current);
     (current.map(|branch| branch.id), settings::intervention_count(session))
 }
 
@@ -308,8 +309,10 @@ fn other_run(LowerViewProps { lab, beside, .. }: &LowerViewProps) -> Option<LabH
     let chosen = beside.as_ref().and_then(|other| match other {
         OtherRun::Scenario(scenario) => Some(Scenario::clone(scenario)),
         OtherRun::Branch(id) => lab.read(|session| {
-            let is_left = session.branches().iter().any(|it| it.id == *id && !it.current);
-            let branch = is_left.then(|| Scenario { branch: *id, ..session.scenario() });
+            let is_left =
+                describe::branches(session.timeline()).iter().any(|it| it.id == *id && !it.current);
+            let branch =
+                is_left.then(|| Scenario { branch: *id, ..saved::scenario(session.timeline()) });
             branch.or_else(|| comparison::other_branch(session))
         }),
     });
@@ -321,7 +324,7 @@ fn other_run(LowerViewProps { lab, beside, .. }: &LowerViewProps) -> Option<LabH
         })
         .or_else(|| lab.read(comparison::other_branch))?;
     let scenario = Scenario { steps: Vec::new(), moment: None, open_us: None, ..scenario };
-    Session::open(scenario).ok().map(LabHandle::new)
+    Session::open(scenario).ok().map(OpenRun::new).map(LabHandle::new)
 }
 
 /// An entry that is not the same in both runs.

@@ -4,11 +4,12 @@
 
 use super::lower_view::LowerViewProps;
 use crate::actions::user_actions::{Selection, UserAction};
-use crate::base::lab::{Condition, RoleShape, SceneNode, Session};
+use crate::base::lab::{Condition, RoleShape, SceneNode};
 use crate::base::words;
 use crate::diagram::svg_element::hue;
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::shared_widgets::close_button;
+use faultline_lab::describe;
 use faultline_lab::lower_views::{self, RowHeading, Table, TableCell};
 use yew::prelude::*;
 
@@ -19,7 +20,7 @@ const COLUMNS_MAX: usize = 60;
 #[component]
 pub(super) fn LogView(props: &LowerViewProps) -> Html {
     let Table { columns, rows } = props.lab.read(|it| lower_views::table(it, COLUMNS_MAX));
-    let scene = props.lab.read(Session::scene);
+    let scene = props.lab.read(|session| describe::scene(session.timeline()));
     let row = |(heading, cells): (RowHeading, Vec<TableCell>)| {
         let RowHeading { node, name, status, .. } = heading;
         let sign = view_sign(&scene.nodes[node.index()]);

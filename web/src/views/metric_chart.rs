@@ -2,13 +2,14 @@
 
 use super::lower_view::LowerViewProps;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, Session, Time};
+use crate::base::lab::{Command, Time};
 use crate::base::words;
 use crate::diagram::geometry::Rect;
 use crate::diagram::painter::lower_views::paint;
 use crate::diagram::pointer_place::share_of_width;
 use crate::widgets::branch_lanes::branch_lanes;
 use crate::widgets::shared_widgets::close_button;
+use faultline_lab::describe;
 use faultline_lab::lower_views::{Chart, Series};
 use faultline_lab::metrics::{self, MetricDescription, MetricOverTime, rounded};
 use wasm_bindgen::JsCast;
@@ -29,7 +30,8 @@ pub(super) fn MetricChart(props: &LowerViewProps) -> Html {
     let epoch = props.view_version.epoch;
     let lab = &props.lab;
     let known = use_memo(epoch, |_| lab.read(metrics::shown_over_time));
-    let (end, now) = lab.read(|session| (session.end().time, session.moment().time));
+    let (end, now) =
+        lab.read(|session| (session.timeline().end().time, session.timeline().moment().time));
     // While time runs, the chart is measured again a few times a second: it reads the whole log.
     let state = if props.playing { end.0 / 200_000 } else { props.view_version.revision };
     let series = use_memo((epoch, (*metric).clone(), props.playing, state), |_| {
@@ -92,7 +94,7 @@ fn highest(series: &MetricOverTime) -> Option<f64> {
 
 fn chart(props: &LowerViewProps, series: &MetricOverTime, now: Time) -> Chart {
     let intervals = |time: Time| time.0 as f32 / series.interval.0 as f32;
-    let lanes = branch_lanes(&props.lab.read(Session::branches));
+    let lanes = branch_lanes(&props.lab.read(|session| describe::branches(session.timeline())));
     let marks = lanes.into_iter().next().map(|lane| lane.marks).unwrap_or_default();
     let values = series.values.iter().map(|value| value.unwrap_or(0.0) as f32);
     Chart {

@@ -14,7 +14,7 @@ use crate::diagram::pointer_place::pointer_place;
 use crate::state::lab_handle::LabHandle;
 use crate::widgets::shared_widgets::close_button;
 use faultline_lab::lower_views::{self, Drawing, Id, Role, SpaceTimeDiagram, ViewMark};
-use faultline_lab::{Span, recording};
+use faultline_lab::{Span, describe, recording};
 use gloo::render::request_animation_frame;
 use std::cell::Cell;
 use std::rc::Rc;
@@ -65,7 +65,7 @@ pub(super) fn SpaceTimeView(props: &LowerViewProps) -> Html {
     let chosen = use_state(|| None::<u32>);
     let of_run = use_state(|| {
         // A run that is shorter than the first window fills the diagram.
-        let now = props.lab.read(|session| session.moment().time);
+        let now = props.lab.read(|session| session.timeline().moment().time);
         zoom_for(now.since(Time::ZERO), FIRST_ZOOM)
     });
     let (first, zoom_max) = match props.lab.read(|it| recording::opening_span(it, FIRST_EVENTS)) {
@@ -146,7 +146,7 @@ impl Surface {
             // Fails only if the pointer is already gone.
             let _ = element.set_pointer_capture(pointer.pointer_id());
         }
-        let now = self.props.lab.read(|session| session.moment().time);
+        let now = self.props.lab.read(|session| session.timeline().moment().time);
         self.dragged_from.set(Some((pointer.client_x(), now)));
     }
 
@@ -170,10 +170,16 @@ impl Surface {
     /// A card that opened on release would be closed by the click that follows.
     fn click(&self) {
         let Some(event) = self.clicked.take() else { return };
-        self.props.send.emit(match self.props.lab.read(|session| session.ends_of_sending(event)) {
-            Some(_) => UserAction::Select(Some(Selection::Sent(event))),
-            None => UserAction::Explain(Some(event)),
-        });
+        self.props.send.emit(
+            match self
+                .props
+                .lab
+                .read(|session| describe::ends_of_sending(session.timeline(), event))
+            {
+                Some(_) => UserAction::Select(Some(Selection::Sent(event))),
+                None => UserAction::Explain(Some(event)),
+            },
+        );
     }
 
     fn view_selected(&self) -> Option<Html> {
@@ -206,7 +212,7 @@ fn event_at(drawing: &Drawing, place: Point) -> Option<u32> {
 
 impl PointedEvent {
     fn new(event: u32, lab: &LabHandle) -> Self {
-        let rows = lab.read(|session| session.why(event));
+        let rows = lab.read(|session| describe::why(session.timeline(), event));
         let causes = rows.iter().map(|row| row.event).collect();
         let text = rows.into_iter().next();
         let text =

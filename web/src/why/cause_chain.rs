@@ -5,6 +5,7 @@ use crate::base::lab::{Command, EventRow, MarkLevel};
 use crate::base::words;
 use crate::panel::event_row_classes;
 use crate::state::lab_handle::{LabHandle, ViewVersion};
+use faultline_lab::describe;
 use yew::prelude::*;
 
 /// What the chain is given.
@@ -21,7 +22,7 @@ pub(super) struct Props {
 #[component]
 pub(super) fn CauseChain(props: &Props) -> Html {
     let Some(event) = props.event else { return Html::default() };
-    let rows = props.lab.read(|session| session.why(event));
+    let rows = props.lab.read(|session| describe::why(session.timeline(), event));
     // What a violation contradicts has not caused it.
     let is_violation = rows.first().is_some_and(|row| row.mark == Some(MarkLevel::Broken));
     let more = !is_violation && rows.last().is_some_and(|row| row.cause.is_some());

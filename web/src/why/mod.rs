@@ -52,10 +52,11 @@ static PANEL: WhyChunk = WhyChunk {
         add_styles_and_texts();
         // The explanation can change while the run stands still, so it is read with the page.
         let Question { event, asked_at, .. } = page.question;
-        let explanation = page.lab.read(|session| {
+        let explanation = page.lab.read_displayed(|session, display| {
             why::explanation_of(
                 session,
-                if session.event_count() == asked_at { event } else { None },
+                display,
+                if session.timeline().event_count() == asked_at { event } else { None },
             )
         });
         html! { <WhyPanel {page} {explanation} /> }

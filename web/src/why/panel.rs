@@ -5,7 +5,6 @@ use super::cause_chain::CauseChain;
 use super::rule::Rule;
 use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::{Selection, UserAction};
-use crate::base::lab::Session;
 use crate::base::words;
 use crate::diagram::hit_test::{mark_at, shapes_of};
 use crate::diagram::painter::lower_views::{paint_selected, paint_shapes};
@@ -14,6 +13,7 @@ use crate::stage::facts;
 use crate::state::lab_handle::ViewVersion;
 use crate::views::element_size::use_size;
 use crate::widgets::shared_widgets::close_button;
+use faultline_lab::describe;
 use faultline_lab::picture::{Explanation, FONT_FAMILY, Point, Shape, Subject};
 use faultline_lab::why::{self, Algorithm, SequenceDiagram};
 use web_sys::Element;
@@ -37,8 +37,9 @@ pub(super) fn WhyPanel(PanelProps { page, explanation }: &PanelProps) -> Html {
     let shows_list = use_state_eq(|| false);
     // While the run plays, a diagram whose messages have all ended stays as it is.
     let finished = use_mut_ref(|| None::<ViewVersion>);
-    let kept = (*finished.borrow())
-        .filter(|kept| kept.epoch == view_version.epoch && lab.read(Session::playing));
+    let kept = (*finished.borrow()).filter(|kept| {
+        kept.epoch == view_version.epoch && lab.read(|session| session.playback().playing())
+    });
     let version = kept.unwrap_or(*view_version);
     let size = use_size(&surface);
     let drawn = use_memo((explanation.clone(), version, page.selection, size), |(.., size)| {
@@ -94,10 +95,11 @@ pub(super) fn WhyPanel(PanelProps { page, explanation }: &PanelProps) -> Html {
 
 /// The pseudocode, and whether its marked lines are yet to be applied.
 fn rule_of(page: &Props, explanation: &Explanation) -> Option<(Algorithm, bool)> {
-    page.lab.read(|session| {
+    page.lab.read_displayed(|session, display| {
         if let Some(subject) = page.question.card
-            && session.event_count() == page.question.asked_at
-            && let Some(verdict) = facts::card(session, subject).and_then(|card| card.verdict)
+            && session.timeline().event_count() == page.question.asked_at
+            && let Some(verdict) =
+                facts::card(session, display, subject).and_then(|card| card.verdict)
             && let Some(rule) = verdict.rule
         {
             return Some((rule, verdict.event.is_none()));
@@ -145,7 +147,7 @@ fn view_diagram(Props { lab, selection, send, .. }: &Props, diagram: &SequenceDi
     if diagram.picture.marks.is_empty() {
         return html! { <p class="secondary-text">{ words::plain("page-why-nothing") }</p> };
     }
-    let names = lab.read(Session::node_names);
+    let names = lab.read(|session| describe::node_names(session.timeline()));
     let lanes: Vec<&str> = diagram.lanes.iter().map(|node| names[node.index()].as_str()).collect();
     let label = words::say("page-why-diagram", &[("nodes", lanes.join(", ").into())]);
     let Point { x, y } = diagram.picture.size;

@@ -8,10 +8,10 @@ use crate::base::words;
 use crate::panel::change::making::replay_as;
 use crate::state::lab_handle::LabHandle;
 use crate::widgets::shared_widgets::scroll_to_line;
-use faultline_lab::Error;
 use faultline_lab::ask::changes;
 use faultline_lab::settings::Setting;
 use faultline_lab::why::{self, Algorithm, RuleSwitch, Wording};
+use faultline_lab::{Error, describe};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -39,7 +39,10 @@ pub(super) fn Rule(props: &RuleProps) -> Html {
     let title = applied.as_ref().map_or_else(
         || words::plain("page-why-algorithm"),
         |applied| {
-            let node = props.lab.read(Session::node_names).swap_remove(applied.node.index());
+            let node = props
+                .lab
+                .read(|session| describe::node_names(session.timeline()))
+                .swap_remove(applied.node.index());
             let id = if props.is_ahead { "page-why-rule-ahead" } else { "page-why-rule" };
             words::say(id, &[("node", node.into())])
         },
@@ -106,8 +109,9 @@ fn replay(run: &Session, changed: Result<Scenario, Error>) -> UserAction {
 fn view_question(props: &RuleProps, wording: &Wording) -> Html {
     let question = format!("change.{}", wording.id);
     let onclick = props.send.reform(move |_| UserAction::Ask(Some(question.clone())));
+    let protocol = props.lab.read(|session| session.timeline().protocol());
     html! {
-        if offers_solver() && changes::is_offered(props.lab.read(Session::protocol)) {
+        if offers_solver() && changes::is_offered(protocol) {
             <button type="button" class="why-link" {onclick}>
                 { words::plain("page-why-is-safe") }
             </button>

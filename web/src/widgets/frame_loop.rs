@@ -8,7 +8,7 @@ use crate::state::lab_handle::{LabHandle, ViewVersion};
 use crate::widgets::playback_controls::PlaybackRefs;
 use crate::widgets::timeline;
 use core::sync::atomic::{AtomicBool, Ordering};
-use faultline_lab::{TimeScale, recording};
+use faultline_lab::{TimeScale, describe, recording};
 use web_sys::Element;
 
 /// While playing, the panels and the clock are redrawn at most this often, in milliseconds. Nobody
@@ -67,7 +67,9 @@ impl FrameLoop {
         let elapsed = elapsed_ms(self.last_frame_ms, now);
         let was_at_rest = self.last_frame_ms.replace(now).is_none();
         // A long seek is finished first: a step would cancel it.
-        if reduced_motion && lab.read(|session| session.playing() && !session.pending()) {
+        if reduced_motion
+            && lab.read(|session| session.playback().playing() && !session.timeline().pending())
+        {
             self.step_without_motion(lab, now);
         } else {
             lab.advance(elapsed);
@@ -82,7 +84,8 @@ impl FrameLoop {
         mark_first_message(lab);
         self.update_skipping_sign(lab);
         let changed = lab.view_version(view_version.epoch) != view_version;
-        let (playing, pending) = lab.read(|session| (session.playing(), session.pending()));
+        let (playing, pending) =
+            lab.read(|session| (session.playback().playing(), session.timeline().pending()));
         let redraw_panels =
             has_news || changed && (!playing || now - self.panels_redrawn_at >= PANEL_INTERVAL_MS);
         let moves = playing && !was_at_rest && !reduced_motion;
@@ -116,7 +119,7 @@ impl FrameLoop {
 
     /// Says in a corner of the picture that idle time is being skipped.
     fn update_skipping_sign(&mut self, lab: &LabHandle) {
-        let is_skipping = lab.read(Session::is_skipping);
+        let is_skipping = lab.read(|session| session.playback().is_skipping());
         if std::mem::replace(&mut self.is_skipping, is_skipping) != is_skipping
             && let Some(Some(scene)) = lab.with_painter(|painter| painter.svg().parent_element())
         {
@@ -127,10 +130,10 @@ impl FrameLoop {
 
     fn update_clock(&mut self, lab: &LabHandle, playback_refs: &PlaybackRefs) {
         let (clock, speed) = lab.read(|session| {
-            let has_speed =
-                session.playing() && recording::time_scale(session) == TimeScale::Seconds;
-            let speed = if has_speed { session.virtual_speed() } else { 0.0 };
-            (words::clock_of(session, session.moment().time), speed)
+            let has_speed = session.playback().playing()
+                && recording::time_scale(session) == TimeScale::Seconds;
+            let speed = if has_speed { session.playback().virtual_speed() } else { 0.0 };
+            (words::clock_of(session, session.timeline().moment().time), speed)
         });
         set_text_if_changed(&playback_refs.clock, &mut self.clock_text, clock);
         set_text_if_changed(&playback_refs.speed, &mut self.speed_text, words::speed(speed));
@@ -143,7 +146,7 @@ fn move_playhead(lab: &LabHandle, playback_refs: &PlaybackRefs) {
 
 /// Puts the playhead at the current moment, on a timeline that ends at `horizon`.
 pub(crate) fn place_playhead(lab: &LabHandle, playback_refs: &PlaybackRefs, horizon: u64) {
-    let place = timeline::percent(lab.read(Session::moment).time, horizon);
+    let place = timeline::percent(lab.read(|session| session.timeline().moment()).time, horizon);
     for (part, attribute) in [(&playback_refs.playhead, "x"), (&playback_refs.played, "x2")] {
         if let Some(element) = part.cast::<Element>() {
             set(&element, attribute, &place);
@@ -155,7 +158,9 @@ pub(crate) fn place_playhead(lab: &LabHandle, playback_refs: &PlaybackRefs, hori
 pub(crate) fn mark_first_message(lab: &LabHandle) {
     static MARKED: AtomicBool = AtomicBool::new(false);
     let moving = !MARKED.load(Ordering::Relaxed)
-        && lab.read(|session| session.playing() && !session.scene().messages.is_empty());
+        && lab.read(|session| {
+            session.playback().playing() && !describe::scene(session.timeline()).messages.is_empty()
+        });
     if moving {
         MARKED.store(true, Ordering::Relaxed);
         if let Some(performance) = gloo::utils::window().performance() {

@@ -3,11 +3,12 @@
 use crate::actions::user_actions::{OtherRun, UserAction};
 use crate::base::lab::{BranchRow, Command, Session};
 use crate::base::words;
+use faultline_lab::describe;
 use yew::prelude::*;
 
 /// At most so many of them: the original run, and then the newest.
 pub(crate) fn view(session: &Session, max: usize, send: &Callback<UserAction>) -> Html {
-    let rows = session.branches();
+    let rows = describe::branches(session.timeline());
     let order = std::iter::once(0).chain((1..rows.len()).rev());
     let left = order.filter(|index| rows.get(*index).is_some_and(|row| !row.current)).take(max);
     html! {
@@ -32,7 +33,8 @@ fn view_branch(
         (_, 2) => ("page-branch-only", "page-branch-with", id),
         _ => ("page-branch", "page-branch-with", id),
     };
-    let name = session.branch_name(named).map(|it| words::say(relation, &[("action", it.into())]));
+    let name = describe::branch_name(session.timeline(), named)
+        .map(|it| words::say(relation, &[("action", it.into())]));
     let compare = send.reform(move |_| UserAction::ShowBeside(OtherRun::Branch(id)));
     let send = send.clone();
     let onclick = move |_: MouseEvent| {

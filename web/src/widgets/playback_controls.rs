@@ -2,7 +2,7 @@
 
 use crate::actions::handover;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, Session, Tempo};
+use crate::base::lab::{Command, Tempo};
 use crate::base::words;
 use crate::state::lab_handle::{LabHandle, ViewVersion};
 use crate::widgets::icons::{Icon, icon};
@@ -221,7 +221,7 @@ pub(crate) fn undo_and_redo(send: &Callback<UserAction>, [undo, redo]: [bool; 2]
 }
 
 fn tempo(props: &Props) -> Html {
-    let now = props.lab.read(Session::tempo);
+    let now = props.lab.read(|session| session.playback().tempo());
     let send = props.send.clone();
     let onchange = Callback::from(move |event: Event| {
         if let Some(index) = selected_index(&event)

@@ -10,7 +10,7 @@ use crate::state::time_scale::horizon_for;
 use crate::widgets::branch_lanes::{BranchLane, branch_lanes};
 use crate::widgets::playback_controls::PlaybackRefs;
 use crate::widgets::shared_widgets::milestone_class;
-use faultline_lab::captions;
+use faultline_lab::{captions, describe};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -53,11 +53,12 @@ enum Press {
 /// The time at the right end, in microseconds. With a story it is the story's end. Otherwise it is
 /// beyond the recorded part of the run.
 pub(crate) fn horizon(session: &Session) -> u64 {
-    let newest = session.branches().iter().map(|row| row.end.time.0).max().unwrap_or(0);
-    if let Some(end) = session.story_end().filter(|end| end.0 >= newest) {
+    let newest =
+        describe::branches(session.timeline()).iter().map(|row| row.end.time.0).max().unwrap_or(0);
+    if let Some(end) = session.story().end().filter(|end| end.0 >= newest) {
         return end.0;
     }
-    horizon_for(Time(newest).max(session.moment().time))
+    horizon_for(Time(newest).max(session.timeline().moment().time))
 }
 
 /// The position of a moment on the timeline, in percent.
@@ -73,11 +74,11 @@ pub(crate) fn Timeline(props: &Props) -> Html {
     let press = use_mut_ref(|| Press::Up);
     let (lanes, horizon, now, end, steps) = props.lab.read(|session| {
         (
-            branch_lanes(&session.branches()),
+            branch_lanes(&describe::branches(session.timeline())),
             props.until.map_or_else(|| horizon(session), |until| until.0),
-            session.moment().time,
-            props.until.unwrap_or(session.end().time),
-            props.until.or(session.story_end()).and_then(|_| session.story()),
+            session.timeline().moment().time,
+            props.until.unwrap_or(session.timeline().end().time),
+            props.until.or(session.story().end()).and_then(|_| session.story().view()),
         )
     });
     let marks = lanes.first().map(|lane| few_marks(&lane.marks, horizon)).unwrap_or_default();
@@ -166,7 +167,7 @@ pub(crate) fn Timeline(props: &Props) -> Html {
 fn on_key(props: &Props, horizon: u64) -> Callback<KeyboardEvent> {
     let (send, lab, until) = (props.send.clone(), props.lab.clone(), props.until);
     Callback::from(move |event: KeyboardEvent| {
-        let now = lab.read(|session| session.moment().time.0) as f64;
+        let now = lab.read(|session| session.timeline().moment().time.0) as f64;
         let step = horizon as f64 * ARROW_KEY_SHARE;
         let command = match event.key().as_str() {
             "ArrowRight" | "ArrowUp" => Command::SeekTime(Time((now + step) as u64)),
@@ -187,7 +188,7 @@ fn on_key(props: &Props, horizon: u64) -> Callback<KeyboardEvent> {
 /// Goes to a time. In a story that may lie ahead of what was played, but in graded homework not
 /// beyond an open question.
 fn go_to(wanted: Time, until: Option<Time>, lab: &LabHandle, send: &Callback<UserAction>) {
-    let Some(end) = until.or(lab.read(Session::story_end)) else {
+    let Some(end) = until.or(lab.read(|session| session.story().end())) else {
         return send.emit(UserAction::Do(Command::SeekTime(wanted)));
     };
     let question = lab.telling().and_then(|telling| telling.open_question);
@@ -201,7 +202,9 @@ fn go_to(wanted: Time, until: Option<Time>, lab: &LabHandle, send: &Callback<Use
 
 /// Whether this time is still to come in a run that plays freely.
 fn can_skip_to(session: &Session, time: Time) -> bool {
-    session.story_end().is_none() && !session.is_step_by_step() && session.end().time < time
+    session.story().end().is_none()
+        && !session.timeline().is_step_by_step()
+        && session.timeline().end().time < time
 }
 
 fn lane_y(lane: usize) -> u32 {

@@ -17,7 +17,7 @@ use crate::paste::{Hint, stored, writing};
 use crate::state::{Ballot, Ballots, Logs, NODES_MAX};
 use crate::texts::text;
 use crate::{paste, paxos, raft};
-use faultline_core::{Error, Scenario, Session, quoted};
+use faultline_core::{Error, Scenario, Session, quoted, saved};
 use faultline_sim::World;
 
 /// What is on the disks of all nodes, as far as the reader knows it. In the page, its protocol
@@ -127,7 +127,10 @@ impl Situation {
     /// # Errors
     /// See [`Self::from_scenario`].
     pub fn from_moment(session: &Session) -> Result<Self, Error> {
-        Self::from_world(&session.scenario_until_now(), session.shown_world())
+        Self::from_world(
+            &saved::scenario_until_now(session.timeline()),
+            session.timeline().shown_world(),
+        )
     }
 
     /// A moment in the run of a scenario.

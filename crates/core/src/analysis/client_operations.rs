@@ -62,11 +62,12 @@ pub enum Linearizability {
 /// this protocol share no data, or have not asked for any.
 #[must_use]
 pub fn latest(session: &Session, most: usize) -> (Vec<ClientOperation>, Linearizability) {
-    let play = &session.branch_run().play;
-    let texts = EventFormatter { about: session.about(), play };
+    let timeline = session.timeline();
+    let play = &timeline.branch_run().play;
+    let texts = EventFormatter { about: timeline.about(), play };
     let log = play.run.log();
     let time = |event| log.get(event).map_or(Time::ZERO, |record| record.time);
-    let RunHistory { model, lines, earlier_lines } = history_until(play, session.event_count());
+    let RunHistory { model, lines, earlier_lines } = history_until(play, timeline.event_count());
     let mut operations: Vec<ClientOperation> = Vec::new();
     let mut answered_by = vec![None; lines.len()];
     for (place, ClientLine { client, line, event }) in lines.iter().enumerate().skip(earlier_lines)

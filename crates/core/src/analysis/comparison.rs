@@ -3,7 +3,7 @@
 use crate::analysis::metrics::{service, wait_percentile};
 use crate::forms::settings;
 use crate::session::Session;
-use crate::{Moment, Scenario};
+use crate::{Moment, Scenario, describe, saved};
 use faultline_kernel::{NodeId, Span, StripCell, Time};
 use faultline_sim::{AnswerFate, EventKind, Record};
 
@@ -41,9 +41,10 @@ pub struct UnlikeEntry {
 /// The cost up to the current moment.
 #[must_use]
 pub fn cost(session: &Session) -> Cost {
-    let about = session.about();
-    let log = session.branch_run().play.run.log();
-    let Moment { events, time } = session.moment();
+    let timeline = session.timeline();
+    let about = timeline.about();
+    let log = timeline.branch_run().play.run.log();
+    let Moment { events, time } = timeline.moment();
     let service = service(log, events, about, time);
     let mut cost = Cost { longest_outage: service.longest_outage, ..Cost::default() };
     for record in log.iter_from(0).take(events as usize) {
@@ -67,22 +68,24 @@ pub fn cost(session: &Session) -> Cost {
 /// if those are at the same time, or else the same time.
 #[must_use]
 pub fn moment_in_step(session: &Session, other: &Session) -> Moment {
-    let Moment { events, time } = other.moment();
-    let log = session.branch_run().play.run.log();
+    let timeline = session.timeline();
+    let Moment { events, time } = other.timeline().moment();
+    let log = timeline.branch_run().play.run.log();
     let last = events.checked_sub(1).and_then(|last| log.get(last));
     let is_same_time = last.is_some_and(|record| record.time == time);
-    let moment = match is_same_time && session.about().id == other.about().id {
+    let moment = match is_same_time && timeline.about().id == other.timeline().about().id {
         true => Moment { events, time },
         false => Moment { events: log.count_until(time), time },
     };
-    session.branch_run().nearest_moment(moment)
+    timeline.branch_run().nearest_moment(moment)
 }
 
 /// The time of the first event that is not the same in both runs, as far as both were played;
 /// `None` if there is none.
 #[must_use]
 pub fn parting_time(session: &Session, other: &Session) -> Option<Time> {
-    let [one, other] = [session, other].map(|session| session.branch_run().play.run.log());
+    let [one, other] =
+        [session, other].map(|session| session.timeline().branch_run().play.run.log());
     let same = |(a, b): &(&Record, &Record)| a == b;
     let common = one.iter_from(0).zip(other.iter_from(0)).take_while(same).count() as u32;
     let times = [one.get(common), other.get(common)].map(|record| Some(record?.time));
@@ -94,7 +97,7 @@ pub fn parting_time(session: &Session, other: &Session) -> Option<Time> {
 /// some are committed in one run and not in the other, the last of these.
 #[must_use]
 pub fn entry_unlike(session: &Session, other: &Session) -> Option<UnlikeEntry> {
-    let [own, others] = [session, other].map(|session| &session.branch_run().play);
+    let [own, others] = [session, other].map(|session| &session.timeline().branch_run().play);
     let of_node = |node: NodeId| {
         // Other strips are no logs.
         if !own.has_full_strip(node) {
@@ -126,7 +129,7 @@ pub fn entry_unlike(session: &Session, other: &Session) -> Option<UnlikeEntry> {
 pub fn without_broken_rules(session: &Session) -> Option<Scenario> {
     let mut scenario = settings::branch_as_scenario(session);
     let set = scenario.config.len();
-    let protocol = session.protocol_entry();
+    let protocol = session.timeline().protocol_entry();
     for knob in protocol.knobs.iter().filter(|knob| protocol.alters_rule(knob)) {
         scenario.config.remove(knob.id);
     }
@@ -170,10 +173,11 @@ pub fn settings_unlike(session: &Session, other: &Session) -> Option<String> {
 /// newest branch.
 #[must_use]
 pub fn other_branch(session: &Session) -> Option<Scenario> {
-    let branches = session.branches();
-    let other = if session.shows_trunk() { branches.last() } else { branches.first() };
+    let timeline = session.timeline();
+    let branches = describe::branches(timeline);
+    let other = if timeline.shows_trunk() { branches.last() } else { branches.first() };
     let id = other.filter(|branch| !branch.current)?.id;
-    Some(Scenario { branch: id, ..session.scenario() })
+    Some(Scenario { branch: id, ..saved::scenario(timeline) })
 }
 
 #[cfg(test)]

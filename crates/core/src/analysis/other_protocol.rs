@@ -38,7 +38,7 @@ pub struct UnderOtherProtocol {
 #[must_use]
 pub fn protocols_for_same_problem(session: &Session) -> Vec<(&'static str, String)> {
     let problems = protocol_catalogue::problems().lines().filter_map(|it| it.split_once('\t'));
-    let own = problems.clone().find(|(id, _)| *id == session.about().id);
+    let own = problems.clone().find(|(id, _)| *id == session.timeline().about().id);
     let same = problems.filter(|it| own.is_some_and(|own| own.1 == it.1 && own.0 != it.0));
     same.map(|(id, _)| (id, protocol_title(id))).collect()
 }
@@ -49,16 +49,17 @@ pub fn protocols_for_same_problem(session: &Session) -> Vec<(&'static str, Strin
 /// # Errors
 /// If there is no such protocol, or if it cannot run in this way.
 pub fn under_other_protocol(session: &Session, id: &str) -> Result<UnderOtherProtocol, Error> {
+    let timeline = session.timeline();
     let own = settings::branch_as_scenario(session);
     let protocol = protocol_catalogue::protocol(id)?;
-    let mut scenario = without_inputs(&own, id, session.nodes() - session.absent_nodes().len())?;
+    let mut scenario = without_inputs(&own, id, timeline.nodes() - timeline.absent_nodes().len())?;
     let members = protocol.members(&scenario)?;
-    let play = &session.branch_run().play;
-    let mut at_leader = faults_at_leader(session.about(), play, &own, LEADER_FAULTS_MAX);
+    let play = &timeline.branch_run().play;
+    let mut at_leader = faults_at_leader(timeline.about(), play, &own, LEADER_FAULTS_MAX);
     // The place of each intervention among those that are left.
     let mut places = vec![None; own.inputs.len()];
     for (place, ScheduledInput { at, input, .. }) in own.inputs.iter().enumerate() {
-        if let Some(input) = translated([session.protocol_entry(), protocol], members, input) {
+        if let Some(input) = translated([timeline.protocol_entry(), protocol], members, input) {
             places[place] = Some(scenario.inputs.len());
             scenario.inputs.push(ScheduledInput { at: *at, after: None, input });
         }
@@ -171,9 +172,9 @@ fn translated([own, other]: [&ProtocolEntry; 2], members: usize, input: &Input) 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::Command;
     use crate::analysis::comparison;
     use crate::forms::{request_form, settings};
+    use crate::{Command, describe};
     use faultline_kernel::Time;
 
     fn played(scenario: Scenario, end: u64) -> Session {
@@ -195,7 +196,7 @@ mod tests {
         let crash = inputs.iter().find(|it| matches!(it.input, Input::Crash { .. }));
         let crash = crash.expect("the crash is the same in both");
         let crashed = crash.input.nodes()[0];
-        let before = played(other.scenario.clone(), crash.at.0 - 1).scene();
+        let before = describe::scene(played(other.scenario.clone(), crash.at.0 - 1).timeline());
         assert_eq!(before.nodes[crashed.index()].role.shape, faultline_kernel::RoleShape::Crowned);
         let cost = comparison::cost(&played(other.scenario, 3_000_000));
         assert!(cost.answered > 50 && cost.longest_outage > cost.median_wait, "{cost:?}");
@@ -208,7 +209,8 @@ mod tests {
         let raft =
             played(settings::with_setting(&raft, &every, 20).expect("clients ask"), 2_000_000);
         let asked = |session: &Session| -> Vec<String> {
-            let events = session.events(0..session.event_count()).into_iter();
+            let events = describe::events(session.timeline(), 0..session.timeline().event_count())
+                .into_iter();
             let asks =
                 events.filter_map(|event| event.text.split(" to write ").nth(1).map(str::to_owned));
             asks.collect()
@@ -246,7 +248,7 @@ mod tests {
                 let under = under_other_protocol(&first, other);
                 let under = under.unwrap_or_else(|error| panic!("{id} as {title}: {error}"));
                 let played = played(under.scenario, end);
-                assert!(played.event_count() > 0, "{id} as {title}");
+                assert!(played.timeline().event_count() > 0, "{id} as {title}");
                 pairs += 1;
             }
         }

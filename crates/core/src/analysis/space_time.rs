@@ -3,16 +3,18 @@
 
 pub use crate::run::space_time::{Arrow, ArrowEnd, EventMark, NodeSegment, SpaceTime};
 
+use crate::describe;
 use crate::session::Session;
 use faultline_kernel::Time;
 
 /// The run from a time up to the moment that is shown.
 #[must_use]
 pub fn since(session: &Session, from: Time) -> SpaceTime {
+    let timeline = session.timeline();
     crate::run::space_time::since(
-        session.about(),
-        &session.branch_run().play,
-        &session.scene(),
+        timeline.about(),
+        &timeline.branch_run().play,
+        &describe::scene(timeline),
         from,
     )
 }

@@ -16,14 +16,15 @@ const TRIED_NODES_MAX: usize = 5;
 /// The card of a client; `None` if it has made no request lately.
 #[must_use]
 pub fn of_client(session: &Session, client: ClientId) -> Option<Card> {
-    let past = Past::of(&session.branch_run().play, session.event_count());
+    let timeline = session.timeline();
+    let past = Past::of(&timeline.branch_run().play, timeline.event_count());
     let request = latest(&past, EventKind::Request, 0, &|record| {
         past.log.client(record) == Some(client) && record.request_fate() != RequestFate::Late
     })?;
     let ending = ending(&past, request);
     let attempts = past.play.tries(request);
     let asked_at = past.record(attempts[0]).time;
-    let until = ending.map_or(session.moment().time, |event| past.record(event).time);
+    let until = ending.map_or(timeline.moment().time, |event| past.record(event).time);
     let headline = match ending.map(|event| past.record(event).kind()) {
         None if until == asked_at => "card-client-just-asked",
         None => "card-client-waits",
@@ -37,7 +38,7 @@ pub fn of_client(session: &Session, client: ClientId) -> Option<Card> {
     let reason: Vec<String> =
         told.filter_map(|event| Some(past.formatter().row(event)?.text)).collect();
 
-    let node = |event: &u32| session.names().of(NodeId(past.record(*event).node));
+    let node = |event: &u32| timeline.names().of(NodeId(past.record(*event).node));
     let mut nodes: Vec<String> = attempts.iter().map(node).collect();
     nodes.dedup();
     let time = words::say("word-seconds", &[("number", words::seconds(asked_at).into())]);

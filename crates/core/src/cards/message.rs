@@ -5,6 +5,7 @@ use super::wording::paragraph;
 use super::{Card, Field, Foresight, Verdict, fields, verdict};
 use crate::base::scene::MessageId;
 use crate::catalogue::words::{self, word};
+use crate::describe;
 use crate::picture::sequence::past::Past;
 use crate::picture::sequence::texts::say;
 use crate::session::Session;
@@ -19,15 +20,16 @@ pub(super) const BODY_CHARS_MAX: usize = 400;
 /// The card of a message that has been sent; `None` if the run has no such message.
 #[must_use]
 pub fn of_message(session: &Session, name: &MessageId, foresight: Foresight) -> Option<Card> {
-    let sending = session.sending_of(name).or_else(|| session.past_sending(name))?;
+    let sending = describe::sending_of(session.timeline(), name)
+        .or_else(|| describe::past_sending(session.timeline(), name))?;
     of_sending(session, sending, foresight)
 }
 
 /// The card of the message that an event sends, duplicates, delivers or loses.
 #[must_use]
 pub fn of_sending(session: &Session, event: u32, foresight: Foresight) -> Option<Card> {
-    let play = &session.branch_run().play;
-    let (past, names) = (Past::of(play, session.event_count()), play.names());
+    let play = &session.timeline().branch_run().play;
+    let (past, names) = (Past::of(play, session.timeline().event_count()), play.names());
     let record = past.log.get(event)?;
     let sending = match record.kind() {
         EventKind::Send | EventKind::Duplicate => event,
@@ -56,7 +58,7 @@ fn flight_of(world: &World, sending: u32) -> Option<FlightView> {
 
 /// The log does not keep the fields of a message, so those of an earlier one take a replay.
 fn contents(session: &Session, sending: u32) -> Vec<Field> {
-    let play = &session.branch_run().play;
+    let play = &session.timeline().branch_run().play;
     let log = play.run.log();
     let read = |world: &World| -> Option<Vec<Field>> {
         let flight = flight_of(world, sending)?;
@@ -76,20 +78,21 @@ fn contents(session: &Session, sending: u32) -> Vec<Field> {
 /// run has shown its answer.
 #[must_use]
 pub fn may_predict(session: &Session) -> bool {
-    let is_asking = session.story().is_some_and(|story| {
+    let is_asking = session.story().view().is_some_and(|story| {
         let question = story.steps.last().and_then(|step| step.question.as_ref());
         let is_undecided = question.is_some_and(|it| it.chosen.is_some() && it.outcome.is_none());
         story.state == StoryPhase::Asks || (story.state == StoryPhase::Continues && is_undecided)
     });
-    !(is_asking || session.sets_exercise() || session.is_prerecorded())
+    !(is_asking || session.story().sets_exercise() || session.timeline().is_prerecorded())
 }
 
 fn forecast(session: &Session, flight: &FlightView) -> Verdict {
+    let timeline = session.timeline();
     let Some(Prediction { play, ending, assumption }) = predict(session, flight) else {
         return obstacle(session, flight);
     };
     let mut verdict = verdict::of_ending(session, &Past::of(&play, u32::MAX), ending);
-    let (receiver, now) = (flight.name.to, session.moment().time);
+    let (receiver, now) = (flight.name.to, timeline.moment().time);
     let is_late = play.run.log().get(ending).is_some_and(|record| {
         record.kind() == EventKind::Deliver && record.time > flight.arrives.max(now)
     });
@@ -97,10 +100,10 @@ fn forecast(session: &Session, flight: &FlightView) -> Verdict {
         Some(Assumption::Held) => "card-if-delivered",
         Some(Assumption::FarOff) => "card-if-arrived",
         Some(Assumption::Paused) => "card-if-resumed",
-        None if is_late && session.simulated_condition(receiver) == Condition::Paused => {
+        None if is_late && timeline.simulated_condition(receiver) == Condition::Paused => {
             "card-once-resumed"
         }
-        None if is_overtaken(play.run.log(), session.event_count(), ending) => "card-after-others",
+        None if is_overtaken(play.run.log(), timeline.event_count(), ending) => "card-after-others",
         None => return verdict,
     };
     let condition = say(id, &[("node", play.names().node(receiver))]);
@@ -121,13 +124,14 @@ fn is_overtaken(log: &Log, now: u32, ending: u32) -> bool {
 
 /// Why there is no prediction.
 fn obstacle(session: &Session, flight: &FlightView) -> Verdict {
+    let timeline = session.timeline();
     let MessageId { from, to, .. } = flight.name;
-    let nodes = [("from", session.names().node(from)), ("node", session.names().node(to))];
-    let [headline, reason] = match session.simulated_condition(to) {
+    let nodes = [("from", timeline.names().node(from)), ("node", timeline.names().node(to))];
+    let [headline, reason] = match timeline.simulated_condition(to) {
         _ if matches!(flight.transit, FlightStatus::WillDrop(_)) => {
             ["card-lost", "card-lost-later"]
         }
-        _ if session.simulated_network().is_cut(from, to) => ["card-blocked", "card-link-is-cut"],
+        _ if timeline.simulated_network().is_cut(from, to) => ["card-blocked", "card-link-is-cut"],
         Condition::Down => ["card-blocked", "card-receiver-is-down"],
         Condition::Paused => ["card-blocked", "card-once-resumed"],
         Condition::Up => ["card-unknown", "card-run-is-full"],

@@ -5,13 +5,13 @@ use super::message::BODY_CHARS_MAX;
 use super::verdict::{first_few, of_ending};
 use super::{Card, Field, Verdict, fields};
 use crate::catalogue::words::{self, word};
-use crate::picture;
 use crate::picture::sequence::past::{Past, SEARCHED_EVENTS_MAX};
 use crate::picture::sequence::texts::say;
 use crate::run::event_text::message_in_sentence;
 use crate::run::inspector;
 use crate::session::Session;
 use crate::why::{applied_rules, reasons};
+use crate::{DisplayState, describe, picture};
 use faultline_kernel::illustration::Row;
 use faultline_kernel::{NodeId, Value};
 use faultline_sim::EventKind;
@@ -23,21 +23,28 @@ const DETAILED_NODES_MAX: usize = 9;
 
 /// The card of a node; `None` if the run has no such node.
 #[must_use]
-pub fn of_node(session: &Session, node: NodeId) -> Option<Card> {
-    (node.index() < session.nodes()).then(|| Card {
-        title: inspector::node_title(&session.branch_run().play, session.moment(), node),
-        fields: undrawn_fields(session, node),
+pub fn of_node(session: &Session, display: &DisplayState, node: NodeId) -> Option<Card> {
+    let timeline = session.timeline();
+    (node.index() < timeline.nodes()).then(|| Card {
+        title: inspector::node_title(&timeline.branch_run().play, timeline.moment(), node),
+        fields: undrawn_fields(session, display, node),
         verdict: last_decision(session, node),
     })
 }
 
-fn undrawn_fields(session: &Session, node: NodeId) -> Vec<Field> {
-    let (play, protocol) = (&session.branch_run().play, session.protocol());
+fn undrawn_fields(session: &Session, display: &DisplayState, node: NodeId) -> Vec<Field> {
+    let timeline = session.timeline();
+    let (play, protocol) = (&timeline.branch_run().play, timeline.protocol());
     let mut view = play.run.view().node_view(node);
-    let absent = session.absent_nodes();
+    let absent = timeline.absent_nodes();
     view.fields.retain(|field| field.of.is_none_or(|other| !absent.contains(&other)));
-    if session.nodes() - absent.len() <= DETAILED_NODES_MAX
-        && let Some(drawn) = picture::node(play, &session.scene(), session.direction(), node)
+    if timeline.nodes() - absent.len() <= DETAILED_NODES_MAX
+        && let Some(drawn) = picture::node(
+            play,
+            &describe::scene(timeline),
+            describe::direction(session, display),
+            node,
+        )
     {
         if let (Some(badge), Some(_)) = (view.badge, &drawn.chip) {
             let shown = view.fields.iter().position(|it| it.value == Value::Number(badge.number));
@@ -67,12 +74,13 @@ fn undrawn_fields(session: &Session, node: NodeId) -> Vec<Field> {
 
 /// The later of the node's last note and the last message that made it send something.
 fn last_decision(session: &Session, node: NodeId) -> Option<Verdict> {
-    let past = Past::of(&session.branch_run().play, session.event_count());
+    let timeline = session.timeline();
+    let past = Past::of(&timeline.branch_run().play, timeline.event_count());
     let note = last_note(&past, node);
     if past.play.protocol.guest.is_some() {
         let entry = words::truncate_middle(past.formatter().row(note?)?.text, BODY_CHARS_MAX);
         let ids = ["card-last-event", "card-last-event-step"];
-        let (id, moment) = words::about_moment(ids, past.record(note?).time, session.time_scale());
+        let (id, moment) = words::about_moment(ids, past.record(note?).time, timeline.time_scale());
         let verdict = Verdict::new(say(id, &[moment]), &[entry]);
         return Some(Verdict { event: note, ..verdict });
     }

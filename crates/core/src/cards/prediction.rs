@@ -33,15 +33,16 @@ pub(super) enum Assumption {
 
 /// `None` if the message neither ends by itself within the bound, nor can be delivered now.
 pub(super) fn predict(session: &Session, flight: &FlightView) -> Option<Prediction> {
-    let (play, receiver) = (&session.branch_run().play, flight.name.to);
+    let (play, receiver) = (&session.timeline().branch_run().play, flight.name.to);
     let will_drop = matches!(flight.transit, FlightStatus::WillDrop(_));
     let is_held = play.network().holding() && !will_drop;
     let attempt = |assumption: Option<Assumption>, inputs: &[Input]| {
         let mut play = copy_with(session, inputs)?;
         // Unless an input is planned, a message that is overdue waits for good.
         let last_input = play.run.inputs().last().map_or(Time::ZERO, |input| input.at);
-        let until = flight.arrives.max(last_input).max(session.moment().time);
-        let ending = play_to_ending(&mut play, flight.sent_by, session.event_count(), until)?;
+        let until = flight.arrives.max(last_input).max(session.timeline().moment().time);
+        let ending =
+            play_to_ending(&mut play, flight.sent_by, session.timeline().event_count(), until)?;
         finish_writes(&mut play, receiver, ending);
         Some(Prediction { play, ending, assumption })
     };
@@ -73,17 +74,18 @@ pub(super) fn ending_among(log: &Log, sending: u32, events: Range<u32>) -> Optio
 
 /// A copy at the shown moment, with these inputs applied as the session would apply them.
 fn copy_with(session: &Session, inputs: &[Input]) -> Option<ScenarioRun> {
-    let mut copy = session.branch_run().play.copy_at(session.event_count());
+    let timeline = session.timeline();
+    let mut copy = timeline.branch_run().play.copy_at(timeline.event_count());
     if inputs.is_empty() {
         return Some(copy);
     }
     // Random choices depend on the time, so a move must take as long as the reader's would.
-    let time = session.time_of_move(inputs);
+    let time = session.story().time_of_move(inputs);
     if let Some(time) = time {
         copy.run.advance(time, PREDICTED_EVENTS_MAX);
     }
     for input in inputs {
-        copy.act(time.unwrap_or(session.moment().time), input).ok()?;
+        copy.act(time.unwrap_or(timeline.moment().time), input).ok()?;
     }
     Some(copy)
 }

@@ -20,14 +20,15 @@ const SENTENCES_MAX: usize = 4;
 
 /// The verdict on a delivery or a loss, which is in the session's run or in a copy of it.
 pub(super) fn of_ending(session: &Session, past: &Past<'_>, ending: u32) -> Verdict {
-    let is_future = ending >= session.event_count();
+    let is_future = ending >= session.timeline().event_count();
     let effects = Effects::of(past, ending);
     let teller = Teller { session, past, effects: &effects, is_future };
     let verdict = if past.is(ending, EventKind::Lost) {
         teller.loss()
-    } else if session.is_recording() {
+    } else if session.timeline().is_recording() {
         let ids = ["card-arrived", "card-arrived-step"];
-        let (id, moment) = words::about_moment(ids, past.record(ending).time, session.time_scale());
+        let (id, moment) =
+            words::about_moment(ids, past.record(ending).time, session.timeline().time_scale());
         Verdict::new(teller.say(id, &[moment]), &[])
     } else {
         teller.delivery()
@@ -68,7 +69,7 @@ impl Teller<'_> {
     fn loss(&self) -> Verdict {
         let record = self.past.record(self.effects.handler);
         let reason = match record.loss_reason() {
-            _ if self.session.is_prerecorded() => "card-lost-given",
+            _ if self.session.timeline().is_prerecorded() => "card-lost-given",
             LossReason::Overflow => "card-lost-overflow",
             LossReason::Random => "card-lost-chance",
             LossReason::LinkCut => "card-lost-cut",

@@ -71,7 +71,7 @@ impl Exercise {
     /// The one that a session belongs to: its knob `exercise` names it, and it has its workload.
     #[must_use]
     pub fn of(session: &Session) -> Option<Self> {
-        let config = entry::config(session.opened_scenario())?;
+        let config = entry::config(session.timeline().opened_scenario())?;
         Self::all().nth(config.exercise?).filter(|it| config.workload() == it.workload())
     }
 

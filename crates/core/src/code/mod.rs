@@ -87,25 +87,25 @@ pub fn starter(workload: Workload) -> Result<Scenario, Error> {
 /// The program of a session, if it has one.
 #[must_use]
 pub fn program(session: &Session) -> Option<&str> {
-    session.has_program().then(|| session.opened_scenario().program.as_str())
+    session.timeline().has_program().then(|| session.timeline().opened_scenario().program.as_str())
 }
 
 /// Its workload.
 #[must_use]
 pub fn workload(session: &Session) -> Option<Workload> {
-    Some(entry::config(session.opened_scenario())?.workload())
+    Some(entry::config(session.timeline().opened_scenario())?.workload())
 }
 
 /// How many of its members run the program. They come first.
 #[must_use]
 pub fn servers(session: &Session) -> u32 {
-    entry::config(session.opened_scenario()).map_or(0, |config| config.nodes)
+    entry::config(session.timeline().opened_scenario()).map_or(0, |config| config.nodes)
 }
 
 /// When its verdict is given.
 #[must_use]
 pub fn end(session: &Session) -> Time {
-    let scenario = session.opened_scenario();
+    let scenario = session.timeline().opened_scenario();
     scenario.own_end().unwrap_or_else(|| scenario.default_end())
 }
 
@@ -140,7 +140,7 @@ pub fn with_knob(session: &Session, knob: &str, value: u64) -> Result<Scenario, 
 fn changed(session: &Session, change: impl FnOnce(&mut Scenario)) -> Result<Scenario, Error> {
     let mut scenario = settings::scenario_of_branch(session);
     // It speaks of the program with which one begins.
-    if !session.opened_scenario().library_id.is_empty() {
+    if !session.timeline().opened_scenario().library_id.is_empty() {
         scenario.summary.clear();
     }
     change(&mut scenario);
@@ -157,7 +157,8 @@ fn changed(session: &Session, change: impl FnOnce(&mut Scenario)) -> Result<Scen
 /// the oldest first.
 #[must_use]
 pub fn log(session: &Session, node: Option<NodeId>, entries_max: usize) -> Vec<LogEntry> {
-    let (play, end) = (&session.branch_run().play, session.moment().events);
+    let timeline = session.timeline();
+    let (play, end) = (&timeline.branch_run().play, timeline.moment().events);
     let log = play.run.log();
     let entry = |event: u32| {
         let is_wanted =
@@ -167,7 +168,7 @@ pub fn log(session: &Session, node: Option<NodeId>, entries_max: usize) -> Vec<L
         let (moment, node) = (moment_of(play, event), NodeId(record.node));
         Some(LogEntry { event, moment, node, text, line, is_failure })
     };
-    let events = (end.saturating_sub(LOG_LOOKBACK)..end).rev().filter(|_| session.has_program());
+    let events = (end.saturating_sub(LOG_LOOKBACK)..end).rev().filter(|_| timeline.has_program());
     let mut entries: Vec<LogEntry> = events.filter_map(entry).take(entries_max).collect();
     entries.reverse();
     entries
@@ -176,13 +177,13 @@ pub fn log(session: &Session, node: Option<NodeId>, entries_max: usize) -> Vec<L
 /// The line of the program that has sent the message of an event, written its entry, or failed.
 #[must_use]
 pub fn line_of(session: &Session, event: u32) -> Option<u32> {
-    session.branch_run().play.run.log().detail(event)?.line()
+    session.timeline().branch_run().play.run.log().detail(event)?.line()
 }
 
 /// The body of the message that is sent, received or lost in an event, as JSON.
 #[must_use]
 pub fn body_of(session: &Session, event: u32) -> Option<String> {
-    let log = session.branch_run().play.run.log();
+    let log = session.timeline().branch_run().play.run.log();
     let is_message = !matches!(log.get(event)?.kind(), EventKind::Note | EventKind::Broken);
     log.detail(event).filter(|_| is_message).map(|detail| detail.full())
 }

@@ -62,7 +62,7 @@ pub struct Finding {
 /// The report on the branch that is shown, as far as it was played; `None` without a program.
 #[must_use]
 pub fn report(session: &Session) -> Option<Report> {
-    of_play(&session.branch_run().play)
+    of_play(&session.timeline().branch_run().play)
 }
 
 /// The same for a run without a session. It must check properties.
@@ -87,8 +87,8 @@ impl Checker {
     /// # Errors
     /// If the session has no program.
     pub fn begin(session: &Session) -> Result<Self, Error> {
-        let config = entry::config(session.opened_scenario()).ok_or_else(no_program)?;
-        let play = &session.branch_run().play;
+        let config = entry::config(session.timeline().opened_scenario()).ok_or_else(no_program)?;
+        let play = &session.timeline().branch_run().play;
         Ok(Self { play: play.copy(), end: config.end() })
     }
 

@@ -50,5 +50,5 @@ pub fn file(text: &str) -> String {
 /// The text of the diagram that a session shows.
 #[must_use]
 pub fn text_of(session: &Session) -> &str {
-    &session.opened_scenario().program
+    &session.timeline().opened_scenario().program
 }

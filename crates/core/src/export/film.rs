@@ -9,9 +9,10 @@ use super::subtitles::Subtitles;
 use super::texts::say;
 use crate::base::markup;
 use crate::catalogue::words::count_words;
+use crate::picture::Figures;
 use crate::picture::animation::Animator;
 use crate::playground::{self, JournalLine};
-use crate::{Command, Error, Scenario, StepView, StoryView};
+use crate::{Command, DisplayState, Error, Scenario, StepView, StoryView, describe};
 use std::collections::VecDeque;
 
 pub use super::subtitles::usual_ends;
@@ -132,7 +133,7 @@ impl Film {
     #[must_use]
     pub fn percent(&self) -> usize {
         if let (Some(subtitles), StoryPlayer::Run(session)) = (&self.subtitles, &self.player) {
-            return subtitles.percent(session.moment());
+            return subtitles.percent(session.timeline().moment());
         }
         match self.player.story().filter(|_| self.part == FilmPart::WholeStory) {
             Some(story) => (story.steps.len() - 1) * 100 / story.moments.len(),
@@ -204,7 +205,7 @@ impl Film {
             return Ok(FilmProgress::Working);
         }
         self.caption = Caption { text: subtitles.text(session), ..Caption::default() };
-        self.has_moved = session.playing();
+        self.has_moved = session.playback().playing();
         self.turns += u32::from(!self.has_moved);
         Ok(match self.turns {
             0 | 1 => self.frame(FRAME_MS),
@@ -227,14 +228,14 @@ impl Film {
             let StoryPlayer::Run(session) = &mut self.player else {
                 return self.player.apply(Command::Play);
             };
-            let journal = playground::journal_of(&session);
+            let journal = playground::journal_of(&session, &DisplayState::default());
             let ends = match self.part {
                 FilmPart::Between([one, other]) => Some([one.min(other), one.max(other)]),
                 FilmPart::WholeRun if journal.iter().any(JournalLine::is_action) => {
                     usual_ends(session, &journal)
                 }
                 FilmPart::WholeRun => {
-                    let start = session.opened_scenario().open_us.unwrap_or_default();
+                    let start = session.timeline().opened_scenario().open_us.unwrap_or_default();
                     session.apply(Command::SeekTime(start)).map(|()| None)?
                 }
                 FilmPart::WholeStory | FilmPart::FromHere => None,
@@ -276,7 +277,16 @@ impl Film {
             self.animator.cut();
         }
         let seconds = duration_ms as f32 / 1_000.0;
-        let stage = self.animator.frame(self.player.picture(slide::STAGE_SIZE), seconds);
+        let still = match (&self.subtitles, &self.player) {
+            (Some(subtitles), StoryPlayer::Run(session)) => describe::picture_with(
+                session,
+                subtitles.display(),
+                Figures::ALL,
+                slide::STAGE_SIZE,
+            ),
+            _ => self.player.picture(slide::STAGE_SIZE),
+        };
+        let stage = self.animator.frame(still, seconds);
         if self.is_blank {
             return FilmProgress::Frame(String::new(), duration_ms);
         }

@@ -4,6 +4,7 @@
 use crate::base::export_text::{csv_cell, plain_line};
 use crate::base::panels_and_rows::{EventRow, MarkLevel};
 use crate::catalogue::words::{say, word};
+use crate::describe;
 use crate::session::Session;
 use faultline_kernel::NodeId;
 use faultline_sim::{EventKind, Record};
@@ -32,10 +33,10 @@ fn plain_text(text: &str, markup: &[(&str, &str)]) -> String {
 #[must_use]
 pub fn csv(session: &Session) -> String {
     let mut text = String::from("event,time_us,node,cause,text,source\r\n");
-    if let Some(left_out) = left_out(session.event_count(), EXPORTED_EVENTS_MAX) {
+    if let Some(left_out) = left_out(session.timeline().event_count(), EXPORTED_EVENTS_MAX) {
         text.push_str(&[",,,,\"", &left_out, "\",\"\"\r\n"].concat());
     }
-    let play = &session.branch_run().play;
+    let play = &session.timeline().branch_run().play;
     for row in exported_events(session) {
         let node = row.node.map(|node| match play.protocol.guest {
             Some(_) => csv_cell(&play.short_name(node)),
@@ -58,17 +59,18 @@ pub fn csv(session: &Session) -> String {
 /// clock, and a line with the event.
 #[must_use]
 pub fn shiviz(session: &Session) -> String {
+    let timeline = session.timeline();
     let mut text = String::from(SHIVIZ_HEADER);
     // The vector clock of each event, and that of the newest event of each node.
     let mut clocks: Vec<(u32, Vec<u32>)> = vec![];
-    let mut newest = vec![vec![0; session.nodes()]; session.nodes()];
+    let mut newest = vec![vec![0; timeline.nodes()]; timeline.nodes()];
     // The name of a host has no space, and stands in JSON.
     let is_plain = |it: char| it.is_ascii_alphanumeric() || it == '-';
-    let host = |node: NodeId| match session.short_name(node) {
+    let host = |node: NodeId| match timeline.short_name(node) {
         name if name.chars().all(is_plain) => name,
         name => format!("{}_{node}", name.replace(|it| !is_plain(it), "_")),
     };
-    let hosts: Vec<String> = (0..).map(NodeId).take(session.nodes()).map(host).collect();
+    let hosts: Vec<String> = (0..).map(NodeId).take(timeline.nodes()).map(host).collect();
     for row in exported_events(session) {
         let Some(node) = row.node else { continue };
         let mut clock = newest[node.index()].clone();
@@ -102,14 +104,15 @@ pub fn shiviz(session: &Session) -> String {
 /// The messages and the marked events, as a sequence diagram for Mermaid.
 #[must_use]
 pub fn mermaid(session: &Session) -> String {
+    let timeline = session.timeline();
     let mut text = String::from("sequenceDiagram\n");
     // Names come from outside, and any sentence may have one; so do all texts of a guest.
     let is_in_a_name = |sign| {
-        session.protocol_entry().guest.is_some()
-            || session.names().all().iter().any(|name| name.contains(sign))
+        timeline.protocol_entry().guest.is_some()
+            || timeline.names().all().iter().any(|name| name.contains(sign))
     };
     let markup: Vec<_> = MARKUP.into_iter().filter(|(sign, _)| is_in_a_name(*sign)).collect();
-    for (id, name) in (0..).map(|node| NodeId(node).to_string()).zip(session.names().all()) {
+    for (id, name) in (0..).map(|node| NodeId(node).to_string()).zip(timeline.names().all()) {
         let alias =
             if *name == id { String::new() } else { [" as ", &plain_text(name, &markup)].concat() };
         text.push_str(&["  participant ", &id, &alias, "\n"].concat());
@@ -133,12 +136,13 @@ pub fn mermaid(session: &Session) -> String {
 
 /// The line of an event in a sequence diagram, if it has one.
 fn line_of(session: &Session, row: &EventRow, markup: &[(&str, &str)]) -> Option<String> {
-    let record = session.branch_run().play.run.log().get(row.event)?;
+    let timeline = session.timeline();
+    let record = timeline.branch_run().play.run.log().get(row.event)?;
     let arrow = |from: NodeId, sign: &str, to: NodeId, record: &Record| {
-        let about = session.about();
+        let about = timeline.about();
         let message =
             word(&[about.id, "message", about.messages[usize::from(record.subkind())].id]);
-        let message = session.branch_run().play.brief(row.event).unwrap_or(message);
+        let message = timeline.branch_run().play.brief(row.event).unwrap_or(message);
         let message = plain_text(&message, markup);
         Some([&from.to_string(), sign, &to.to_string(), ": ", &message].concat())
     };
@@ -154,11 +158,11 @@ fn line_of(session: &Session, row: &EventRow, markup: &[(&str, &str)]) -> Option
 }
 
 fn exported_events(session: &Session) -> Vec<EventRow> {
-    let count = session.event_count();
+    let count = session.timeline().event_count();
     let first = count.saturating_sub(EXPORTED_EVENTS_MAX);
     (first..count)
         .step_by(10_000)
-        .flat_map(|at| session.events(at..count.min(at + 10_000)))
+        .flat_map(|at| describe::events(session.timeline(), at..count.min(at + 10_000)))
         .collect()
 }
 
@@ -185,7 +189,7 @@ mod tests {
     fn a_table_has_a_line_for_each_event_and_quoted_texts() {
         let session = session();
         let csv = csv(&session);
-        assert_eq!(csv.lines().count() as u32, session.event_count() + 1);
+        assert_eq!(csv.lines().count() as u32, session.timeline().event_count() + 1);
         assert!(csv.lines().skip(1).all(|line| line.matches('"').count() >= 4));
     }
 
@@ -198,13 +202,13 @@ mod tests {
         };
         assert_eq!(whole(&session), (false, false));
         let far = faultline_kernel::Time(3_600_000_000);
-        while session.event_count() <= EXPORTED_EVENTS_MAX {
+        while session.timeline().event_count() <= EXPORTED_EVENTS_MAX {
             session.advance_to(far);
         }
         assert_eq!(whole(&session), (true, true));
         let csv = csv(&session);
         let second = csv.lines().nth(1).expect("there are lines");
-        let count = session.event_count() - EXPORTED_EVENTS_MAX;
+        let count = session.timeline().event_count() - EXPORTED_EVENTS_MAX;
         assert_eq!(second, format!(",,,,\"{count} earlier events are left out.\",\"\""));
         assert_eq!(csv.lines().count() as u32, EXPORTED_EVENTS_MAX + 2);
         let arrows = mermaid(&session).lines().filter(|line| line.contains(": ")).count();

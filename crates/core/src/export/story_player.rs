@@ -4,7 +4,7 @@ use super::drawing::swarm_picture;
 use crate::picture::{Picture, Point};
 use crate::session::story::captions::{self, Telling};
 use crate::swarm::SwarmSession;
-use crate::{Command, Error, Question, Scenario, Session, StoryPhase, StoryView, Time};
+use crate::{Command, Error, Question, Scenario, Session, StoryPhase, StoryView, Time, describe};
 
 /// How many events of a run, and how many messages of a swarm, one call of `work` handles.
 const RUN_EVENTS: u32 = 20_000;
@@ -82,7 +82,9 @@ impl StoryPlayer {
     /// Fails if the run has reached its maximum length before this time.
     pub(super) fn check_reached(&self, time: Time) -> Result<(), Error> {
         match self {
-            Self::Run(session) if time > session.moment().time && session.ended() => {
+            Self::Run(session)
+                if time > session.timeline().moment().time && session.story().run_has_ended() =>
+            {
                 Err(Error::new("the run ends before its story does"))
             }
             _ => Ok(()),
@@ -91,7 +93,10 @@ impl StoryPlayer {
 
     /// The index of the right answer, once the run has decided the question.
     pub(super) fn right_answer(&self, question: &Question) -> usize {
-        either!(self, session => session.right_answer(question))
+        match self {
+            Self::Run(session) => session.story().right_answer(question),
+            Self::Swarm(swarm) => swarm.right_answer(question),
+        }
     }
 
     pub(super) fn turn_page(&mut self) -> Result<bool, Error> {
@@ -99,7 +104,10 @@ impl StoryPlayer {
     }
 
     pub(super) fn opening_command(&self) -> Option<Command> {
-        either!(self, session => session.opening_command())
+        match self {
+            Self::Run(session) => session.story().opening_command(),
+            Self::Swarm(swarm) => swarm.opening_command(),
+        }
     }
 
     pub(super) fn tick(&mut self, elapsed_ms: f64) {
@@ -109,12 +117,18 @@ impl StoryPlayer {
     }
 
     pub(super) fn playing(&self) -> bool {
-        either!(self, session => session.playing())
+        match self {
+            Self::Run(session) => session.playback().playing(),
+            Self::Swarm(swarm) => swarm.playing(),
+        }
     }
 
     /// The story, unless the run has left it.
     pub(super) fn story(&self) -> Option<StoryView> {
-        let story = either!(self, session => session.story());
+        let story = match self {
+            Self::Run(session) => session.story().view(),
+            Self::Swarm(swarm) => swarm.story(),
+        };
         story.filter(|story| !matches!(story.state, StoryPhase::Left(_)))
     }
 
@@ -128,7 +142,9 @@ impl StoryPlayer {
     /// The latest event, or the counts of a swarm.
     pub(super) fn sentence(&self) -> String {
         match self {
-            Self::Run(session) => session.sentence().map(|row| row.text).unwrap_or_default(),
+            Self::Run(session) => {
+                describe::sentence(session).map(|row| row.text).unwrap_or_default()
+            }
             Self::Swarm(swarm) => swarm.summary(),
         }
     }
@@ -136,14 +152,17 @@ impl StoryPlayer {
     /// The time, or the cycle of a swarm.
     pub(super) fn clock_text(&self) -> String {
         match self {
-            Self::Run(session) => crate::words::moment(session.moment().time, session.time_scale()),
+            Self::Run(session) => crate::words::moment(
+                session.timeline().moment().time,
+                session.timeline().time_scale(),
+            ),
             Self::Swarm(swarm) => swarm.clock_text(),
         }
     }
 
     pub(super) fn picture(&self, size: Point) -> Picture {
         match self {
-            Self::Run(session) => session.picture(size),
+            Self::Run(session) => describe::picture(session, size),
             Self::Swarm(swarm) => swarm_picture::lay_out(swarm, size),
         }
     }

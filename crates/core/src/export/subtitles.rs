@@ -7,8 +7,7 @@ use crate::playground::gist::{first_own_event, moment_before};
 use crate::playground::{
     self, Follower, JournalIcon, JournalLine, Narration, split_first_sentence,
 };
-use crate::session::received;
-use crate::{Command, Error, Session};
+use crate::{Command, DisplayState, Error, Session, describe};
 
 /// How long the first picture stays, and how long the run plays on after the last line, in ms.
 const OPENING_MS: u32 = 1_600;
@@ -32,6 +31,7 @@ pub fn usual_ends(session: &Session, journal: &[JournalLine]) -> Option<[u32; 2]
 #[derive(Default)]
 pub(super) struct Subtitles {
     follower: Follower,
+    display: DisplayState,
     /// The events of the first and of the last line. Without them it plays for [`RUN_MS`].
     ends: Option<[u32; 2]>,
     has_started: bool,
@@ -48,14 +48,15 @@ impl Subtitles {
     /// Goes to the moment before the first of two lines, or stays.
     pub(super) fn begin(session: &mut Session, ends: Option<[u32; 2]>) -> Result<Self, Error> {
         // The viewer of a film has done nothing.
-        received::mark(session);
+        let mut display = DisplayState::default();
+        display.mark_received(session.timeline());
         if let Some([first, _]) = ends {
-            let journal = playground::journal_of(session);
+            let journal = playground::journal_of(session, &display);
             let start = moment_before(session, journal.iter().find(|line| line.event == first));
             session.apply(Command::Seek(start))?;
         }
         let waits_ms = if ends.is_some() { OPENING_MS } else { 0 };
-        Ok(Self { ends, waits_ms, ..Self::default() })
+        Ok(Self { display, ends, waits_ms, ..Self::default() })
     }
 
     /// Lets the run play, unless that was done. What happened before gets no subtitle.
@@ -63,8 +64,13 @@ impl Subtitles {
         if std::mem::replace(&mut self.has_started, true) {
             return Ok(());
         }
-        self.follower.follow(session);
+        self.follower.follow(session, &mut self.display);
         session.apply(Command::Play)
+    }
+
+    /// What the picture points at for the subtitle.
+    pub(super) fn display(&self) -> &DisplayState {
+        &self.display
     }
 
     /// How much of the run has been played, in per cent.
@@ -79,8 +85,8 @@ impl Subtitles {
     /// What is to be read at this moment. The first decision of each kind comes with its reason,
     /// for which the run waits, because nobody can pause a film to ask.
     pub(super) fn text(&mut self, session: &mut Session) -> String {
-        let narration = self.follower.follow(session);
-        let (lines, now) = (self.follower.lines(), session.moment().events);
+        let narration = self.follower.follow(session, &mut self.display);
+        let (lines, now) = (self.follower.lines(), session.timeline().moment().events);
         let lines = &lines[..lines.partition_point(|line| line.event < now)];
         let first = self.ends.map_or(0, |[first, _]| first);
         if now <= first {
@@ -89,7 +95,7 @@ impl Subtitles {
         }
         let Some(Narration { explanation: Some(sentence), .. }) = narration else {
             let line = lines.last().map(|line| line.text.clone());
-            return line.or_else(|| Some(session.sentence()?.text)).unwrap_or_default();
+            return line.or_else(|| Some(describe::sentence(session)?.text)).unwrap_or_default();
         };
         if sentence.text != self.shown[0] {
             let line = lines.iter().rfind(|line| line.text == sentence.text && line.event >= first);
@@ -108,16 +114,17 @@ impl Subtitles {
             self.waits_ms = self.waits_ms.saturating_sub(frame_ms);
             return Ok(());
         }
-        let before = session.moment();
+        let before = session.timeline().moment();
         session.tick(frame_ms.into());
         let (last, length_ms) = self.ends.map_or((None, RUN_MS), |it| (Some(it[1]), ENDING_MS));
         if last.is_some_and(|last| before.events <= last) {
             return Ok(());
         }
         self.ending_ms += frame_ms;
-        self.follower.follow(session);
+        self.follower.follow(session, &mut self.display);
         let is_next = |line: &JournalLine| {
-            last.is_some() && (before.events..session.moment().events).contains(&line.event)
+            last.is_some()
+                && (before.events..session.timeline().moment().events).contains(&line.event)
         };
         if self.follower.lines().iter().any(is_next) {
             session.apply(Command::Seek(before))

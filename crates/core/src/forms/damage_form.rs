@@ -26,8 +26,8 @@ pub struct DamageForm {
 /// Whether [`forms_at`] has any. A task of a story cannot be solved by damage.
 #[must_use]
 pub fn can_damage(session: &Session, node: NodeId) -> bool {
-    node.index() < session.nodes()
-        && session.task().is_none()
+    node.index() < session.timeline().nodes()
+        && session.story().task().is_none()
         && damageable(session, node).next().is_some()
 }
 
@@ -37,9 +37,9 @@ pub fn forms_at(session: &Session, node: NodeId) -> Vec<DamageForm> {
     if !can_damage(session, node) {
         return Vec::new();
     }
-    let play = &session.branch_run().play;
+    let play = &session.timeline().branch_run().play;
     let form = |(kind, present): (&DamageKind, Damage)| DamageForm {
-        label: label(session.about(), play.names(), kind.field, present.about),
+        label: label(session.timeline().about(), play.names(), kind.field, present.about),
         value: kind.value,
         choices: match kind.value {
             DamageValue::Node | DamageValue::Source => node_choices(session, node, &present),
@@ -68,7 +68,7 @@ pub fn fill_in(
 }
 
 fn check_damage(session: &Session, node: NodeId, damage: &Damage) -> Result<(), DamageRefusal> {
-    session.branch_run().play.run.view().check_damage(node, damage)
+    session.timeline().branch_run().play.run.view().check_damage(node, damage)
 }
 
 /// The fields that the node has now, with their present values.
@@ -76,9 +76,9 @@ fn damageable(
     session: &Session,
     node: NodeId,
 ) -> impl Iterator<Item = (&'static DamageKind, Damage)> {
-    let fields = session.branch_run().play.run.view().node_view(node).fields;
+    let fields = session.timeline().branch_run().play.run.view().node_view(node).fields;
     let mut found = Vec::new();
-    for kind in session.protocol_entry().damages {
+    for kind in session.timeline().protocol_entry().damages {
         if kind.value == DamageValue::Source {
             found.push((kind, Damage::new(kind.field, None, "")));
         }
@@ -91,12 +91,13 @@ fn damageable(
 }
 
 fn node_choices(session: &Session, node: NodeId, present: &Damage) -> Vec<(String, String)> {
-    let absent = session.absent_nodes();
-    let nodes = (0..).map(NodeId).take(session.nodes()).filter(|other| !absent.contains(other));
+    let timeline = session.timeline();
+    let absent = timeline.absent_nodes();
+    let nodes = (0..).map(NodeId).take(timeline.nodes()).filter(|other| !absent.contains(other));
     let choice = |value: String| {
         let damage = Damage::new(&present.field, present.about, &value);
         check_damage(session, node, &damage).ok()?;
-        Some((value, damage_value(session.about(), session.branch_run().play.names(), &damage)))
+        Some((value, damage_value(timeline.about(), timeline.branch_run().play.names(), &damage)))
     };
     nodes.map(|other| other.to_string()).chain([String::new()]).filter_map(choice).collect()
 }

@@ -17,7 +17,7 @@ const FIRST_DISTANCE: SpanRange = SpanRange { min: Span::millis(40), max: Span::
 /// The data centres, without absent nodes. There are none, or at least two.
 #[must_use]
 pub fn list(session: &Session) -> Vec<DataCentre> {
-    session.branch_run().play.shown_sites()
+    session.timeline().branch_run().play.shown_sites()
 }
 
 /// The inputs that move a node to the data centre with this number, or with `None` to a new one.
@@ -26,7 +26,7 @@ pub fn list(session: &Session) -> Vec<DataCentre> {
 pub fn move_node(session: &Session, node: NodeId, target: Option<usize>) -> Vec<Input> {
     let mut centres = list(session);
     if centres.is_empty() {
-        let absent = session.absent_nodes();
+        let absent = session.timeline().absent_nodes();
         let nodes = members(session).filter(|node| !absent.contains(node)).collect();
         centres.push(DataCentre { number: 1, nodes, distances: Vec::new() });
     }
@@ -65,14 +65,14 @@ pub fn remove_all(session: &Session) -> Vec<Input> {
 }
 
 fn members(session: &Session) -> impl Iterator<Item = NodeId> {
-    (0..).map(NodeId).take(session.nodes())
+    (0..).map(NodeId).take(session.timeline().nodes())
 }
 
 /// The inputs after which there are these data centres. Spare nodes wait in the first one, and a
 /// new one is as far away as the first two are apart.
 fn replace(session: &Session, mut centres: Vec<DataCentre>) -> Vec<Input> {
     let set = |groups, time| Input::Override(Override::Latency(MessageScope::Groups(groups), time));
-    let before = session.branch_run().play.distances().settings;
+    let before = session.timeline().branch_run().play.distances().settings;
     let are_first = before.is_empty();
     let mut inputs = Vec::from_iter(before.into_iter().map(|(groups, _)| set(groups, None)));
     centres.retain(|centre| !centre.nodes.is_empty());
@@ -80,7 +80,7 @@ fn replace(session: &Session, mut centres: Vec<DataCentre>) -> Vec<Input> {
         inputs.push(latency_without_centres(session));
         return inputs;
     }
-    centres[0].nodes.extend(session.absent_nodes());
+    centres[0].nodes.extend(session.timeline().absent_nodes());
     centres.iter_mut().for_each(|centre| centre.nodes.sort_unstable());
     let usual = centres[0].distance_to(&centres[1]).unwrap_or(FIRST_DISTANCE);
     inputs.push(set(centres.iter().map(|centre| centre.nodes.clone()).collect(), Some(usual)));
@@ -97,9 +97,9 @@ fn replace(session: &Session, mut centres: Vec<DataCentre>) -> Vec<Input> {
 
 /// The input for the latency that the network had when it was last without data centres.
 fn latency_without_centres(session: &Session) -> Input {
-    let play = &session.branch_run().play;
+    let play = &session.timeline().branch_run().play;
     let mut distances = (*play.first_distances).clone();
-    let mut latency = session.opened_scenario().network.latency_us;
+    let mut latency = session.timeline().opened_scenario().network.latency_us;
     if !distances.settings.is_empty() {
         latency = Network::default().latency_us;
     }

@@ -14,13 +14,13 @@ pub const LATENCY_MS_MAX: u64 = 60_000;
 /// The latency of the messages from one node to another, and how many of a million are lost.
 #[must_use]
 pub fn in_force(session: &Session, from: NodeId, to: NodeId) -> (SpanRange, u32) {
-    let config = session.branch_run().play.network().config_for(from, to);
+    let config = session.timeline().branch_run().play.network().config_for(from, to);
     (config.latency, config.loss_ppm)
 }
 
 /// What the inputs up to this moment have set for single links, and not removed again.
 pub(crate) fn changes(session: &Session) -> Vec<Override> {
-    let (run, mut changes) = (&session.branch_run().play.run, Vec::<Override>::new());
+    let (run, mut changes) = (&session.timeline().branch_run().play.run, Vec::<Override>::new());
     for scheduled in &run.inputs()[..run.view().inputs_done()] {
         if let faultline_sim::Input::Override(change) = &scheduled.input
             && let Override::Latency(scope, _) | Override::Loss(scope, _) = change

@@ -34,14 +34,17 @@ pub struct RequestField {
 /// All kinds of requests, each with an example.
 #[must_use]
 pub fn all(session: &Session) -> Vec<RequestForm> {
-    let examples = (session.protocol_entry().example_requests)();
+    let examples = (session.timeline().protocol_entry().example_requests)();
     examples.into_iter().map(|example| form_for(session, example)).collect()
 }
 
 fn form_for(session: &Session, whole: Value) -> RequestForm {
-    let about = session.about();
-    let view =
-        session.protocol_entry().view_request(&whole).expect("the protocol writes what it reads");
+    let about = session.timeline().about();
+    let view = session
+        .timeline()
+        .protocol_entry()
+        .view_request(&whole)
+        .expect("the protocol writes what it reads");
     let name = about.requests[usize::from(view.kind)].id.replace('-', " ");
     let fields = whole.as_object().into_iter().flatten().map(|(key, value)| RequestField {
         key: key.clone(),
@@ -62,6 +65,7 @@ pub fn fill_in(
     node: NodeId,
     form: &RequestForm,
 ) -> Result<(Input, String), Error> {
+    let timeline = session.timeline();
     // Only the form refuses such a name: a stored run that has one must still open.
     let names = form.fields.iter().filter(|field| field.is_dotted);
     let mut names = names.map(|field| field.text.trim()).filter(|name| !name.is_empty());
@@ -70,14 +74,14 @@ pub fn fill_in(
     }
     let request = form.filled_in();
     let input = Input::request(node, Some(request.clone()));
-    session.protocol_entry().decode_input(&input, session.nodes())?;
-    let view = session.protocol_entry().view_request(&request)?;
-    let about = session.about();
+    timeline.protocol_entry().decode_input(&input, timeline.nodes())?;
+    let view = timeline.protocol_entry().view_request(&request)?;
+    let about = timeline.about();
     let kind = &about.requests[usize::from(view.kind)];
-    let mut arguments = vec![("client", "c1".into()), ("node", session.names().node(node))];
+    let mut arguments = vec![("client", "c1".into()), ("node", timeline.names().node(node))];
     let values = kind.args.iter().zip(view.args);
     arguments
-        .extend(values.map(|(name, value)| (*name, session.names().argument(about.id, value))));
+        .extend(values.map(|(name, value)| (*name, timeline.names().argument(about.id, value))));
     Ok((input, say_parts(&[about.id, "request", kind.id], &arguments)))
 }
 

@@ -25,7 +25,7 @@ pub(super) use planned_inputs::planned_inputs;
 use crate::catalogue::words::word;
 use crate::session::Session;
 use crate::sources::script;
-use crate::{Error, Scenario};
+use crate::{Error, Scenario, saved};
 use faultline_kernel::Time;
 use faultline_sim::Workload;
 
@@ -101,7 +101,7 @@ pub enum SettingUnit {
 /// broken.
 #[must_use]
 pub fn knob_settings(session: &Session) -> [Vec<SettingRow>; 2] {
-    knob_rows(session.opened_scenario(), session.protocol_entry())
+    knob_rows(session.timeline().opened_scenario(), session.timeline().protocol_entry())
 }
 
 /// The values of a setting by their names, if it is a choice. They are the words in the knob's
@@ -109,8 +109,8 @@ pub fn knob_settings(session: &Session) -> [Vec<SettingRow>; 2] {
 #[must_use]
 pub fn setting_choice(session: &Session, setting: Setting) -> Option<SettingChoice> {
     let Setting::Knob(knob) = setting else { return None };
-    let names = session.protocol_entry().choice_names(knob)?;
-    let (name, in_label) = session.protocol_entry().label_and_values(knob);
+    let names = session.timeline().protocol_entry().choice_names(knob)?;
+    let (name, in_label) = session.timeline().protocol_entry().label_and_values(knob);
     let option = |(own, number): (&&str, u64)| {
         let in_label = in_label.iter().find(|(_, of)| *of == number);
         in_label.map_or(*own, |(words, _)| words).to_owned()
@@ -121,14 +121,14 @@ pub fn setting_choice(session: &Session, setting: Setting) -> Option<SettingChoi
 /// The same row with the size of a majority, if it is a quorum whose value 0 stands for that.
 #[must_use]
 pub fn with_real_value(session: &Session, row: SettingRow) -> SettingRow {
-    let protocol = session.protocol_entry();
+    let protocol = session.timeline().protocol_entry();
     let majority = || {
         let place = protocol
             .knobs
             .iter()
             .position(|knob| row.setting == Setting::Knob(knob.id) && knob.id.ends_with("_quorum"));
         let place = place.filter(|_| row.unit == SettingUnit::Count && row.value == 0)?;
-        let values = protocol.values(session.opened_scenario()).ok()?;
+        let values = protocol.values(session.timeline().opened_scenario()).ok()?;
         let members = |size| (protocol.members)(&giving_way::with(&values, place, size));
         // The largest quorum has all that can vote.
         (1..=row.max).rfind(|size| members(*size).is_ok()).map(|voters| voters / 2 + 1)
@@ -150,27 +150,28 @@ pub fn setting_names(session: &Session) -> Vec<String> {
 /// The settings of the network for a part of the cluster.
 #[must_use]
 pub fn network_settings(session: &Session, part: SettingScope) -> Vec<SettingRow> {
-    network_rows(session.opened_scenario(), part)
+    network_rows(session.timeline().opened_scenario(), part)
 }
 
 /// How often clients ask and what, and the seed.
 #[must_use]
 pub fn other_settings(session: &Session) -> Vec<SettingRow> {
+    let timeline = session.timeline();
     let (row, count) = (other_row, SettingUnit::Count);
-    let every = session.opened_scenario().workload.map_or(0, |workload| workload.every.0 / 1_000);
+    let every = timeline.opened_scenario().workload.map_or(0, |workload| workload.every.0 / 1_000);
     let every = row(Setting::RequestsEvery, "requests", SettingUnit::Millis, every, [0, 0, 60_000]);
-    let mut rows = if session.takes_requests() { vec![every] } else { Vec::new() };
-    if let Some(workload) = session.opened_scenario().workload {
+    let mut rows = if timeline.takes_requests() { vec![every] } else { Vec::new() };
+    if let Some(workload) = timeline.opened_scenario().workload {
         let clients = u64::from(workload.clients);
         let most = u64::from(Workload::CLIENTS_MAX);
         rows.push(row(Setting::Clients, "clients", count, clients, [1, 1, most]));
     }
-    if let Some(usual) = (session.protocol_entry().sample_reads)() {
-        let reads = session.opened_scenario().workload.and_then(|workload| workload.reads_ppm);
+    if let Some(usual) = (timeline.protocol_entry().sample_reads)() {
+        let reads = timeline.opened_scenario().workload.and_then(|workload| workload.reads_ppm);
         let reads = reads.map_or(usual, |ppm| u64::from(ppm) / PPM_PER_CENT);
         rows.push(row(Setting::Reads, "reads", SettingUnit::Percent, reads, [0, usual, 100]));
     }
-    rows.push(seed_row(session.opened_scenario()));
+    rows.push(seed_row(timeline.opened_scenario()));
     rows
 }
 
@@ -184,7 +185,7 @@ pub fn other_settings(session: &Session) -> Vec<SettingRow> {
 /// Why this value is impossible, in words for the user.
 pub fn with_setting(session: &Session, row: &SettingRow, value: u64) -> Result<Scenario, Error> {
     let mut scenario = scenario_of_branch(session);
-    set(&mut scenario, session.protocol_entry(), row, value)?;
+    set(&mut scenario, session.timeline().protocol_entry(), row, value)?;
     match row.setting {
         Setting::Knob(_) | Setting::Seed => following_script(session, scenario),
         _ => Ok(scenario),
@@ -197,7 +198,8 @@ pub(crate) fn following_script(
     session: &Session,
     mut changed: Scenario,
 ) -> Result<Scenario, Error> {
-    let (own, protocol) = (session.opened_scenario(), session.protocol_entry());
+    let (own, protocol) =
+        (session.timeline().opened_scenario(), session.timeline().protocol_entry());
     if own.script().is_some() && protocol.members(own)? == protocol.members(&changed)? {
         changed.staging.script.clone_from(&own.staging.script);
         changed = script::replayed(&changed)?;
@@ -209,14 +211,14 @@ pub(crate) fn following_script(
 /// The scenario of the branch that is shown, without the others. The interventions of the user
 /// belong to it as those of any other scenario do.
 pub(crate) fn branch_as_scenario(session: &Session) -> Scenario {
-    let inputs = planned_inputs(&session.branch_run().play);
-    Scenario { inputs, ..session.scenario().without_positions() }
+    let inputs = planned_inputs(&session.timeline().branch_run().play);
+    Scenario { inputs, ..saved::scenario(session.timeline()).without_positions() }
 }
 
 /// The same to be played with other settings, up to the same time. What was done to a message
 /// is done again if the same message is sent, and has no effect otherwise.
 pub(crate) fn scenario_of_branch(session: &Session) -> Scenario {
-    Scenario { open_us: Some(session.moment().time), ..branch_as_scenario(session) }
+    Scenario { open_us: Some(session.timeline().moment().time), ..branch_as_scenario(session) }
 }
 
 /// The row of a setting that is neither a knob nor about the network.

@@ -2,7 +2,7 @@
 
 use crate::catalogue::protocol_catalogue::PLAYGROUND;
 use crate::sources::library;
-use crate::{Input, Scenario, ScheduledInput, Session};
+use crate::{Input, Scenario, ScheduledInput, Session, saved};
 use faultline_kernel::{Span, Time};
 use faultline_picture::sequence;
 
@@ -10,14 +10,14 @@ use faultline_picture::sequence;
 /// story, no plan and no end, its picture hides nothing, and its timers run.
 #[must_use]
 pub fn carried(session: &Session) -> Scenario {
-    without_story(session, session.scenario_until_now())
+    without_story(session, saved::scenario_until_now(session.timeline()))
 }
 
 /// The same for any inputs in the place of that branch.
 pub(super) fn without_story(session: &Session, mut run: Scenario) -> Scenario {
     let mut staging = run.staging.without_steps();
     staging.subject = run.view_and_subject().1;
-    let view = session.focus();
+    let view = session.story().focus();
     (if view == sequence::VIEW { "" } else { view }).clone_into(&mut staging.focus);
     (staging.hide, staging.known_as, staging.is_in_tour) = Default::default();
     run.staging = staging;
@@ -28,7 +28,7 @@ pub(super) fn without_story(session: &Session, mut run: Scenario) -> Scenario {
     let last_switch = run.inputs.iter().rfind(|scheduled| scheduled.input.switches_timers());
     if last_switch.is_some_and(|scheduled| scheduled.input != input) {
         let last = run.inputs.last().map_or(Time::ZERO, |scheduled| scheduled.at);
-        let at = session.moment().time.max(last) + Span(1);
+        let at = session.timeline().moment().time.max(last) + Span(1);
         run.inputs.push(ScheduledInput { at, after: None, input });
     }
     run

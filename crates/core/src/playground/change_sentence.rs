@@ -25,7 +25,7 @@ struct Number {
 /// control as it was; while the value is still the same, there is no sentence.
 #[must_use]
 pub fn explain_change(session: &Session, before: &ControlRow) -> Option<SentenceRow> {
-    sentence(session.protocol(), before, &change_arguments(session, before)?)
+    sentence(session.timeline().protocol(), before, &change_arguments(session, before)?)
 }
 
 /// Removes the last sentence of [`explain_change`], which says what to try, for a reader who has
@@ -52,7 +52,10 @@ pub fn explain_swarm_change(swarm: &Scenario, before: &ControlRow) -> Option<Sen
 #[must_use]
 pub fn change_arguments(session: &Session, before: &ControlRow) -> Option<Arguments> {
     let latency_us = network_in_force(session).latency_us[1];
-    arguments(numbers(session.opened_scenario(), &controls_of(session), latency_us), before)
+    arguments(
+        numbers(session.timeline().opened_scenario(), &controls_of(session), latency_us),
+        before,
+    )
 }
 
 fn sentence(protocol: &str, control: &ControlRow, arguments: &Arguments) -> Option<SentenceRow> {

@@ -53,7 +53,7 @@ pub fn control_change(
             return match &resize.expect("only a resize changes a knob during a run").1 {
                 Ok(resize) => resize_inputs(session, resize, value).map(ControlChange::Inputs),
                 Err(reason) => {
-                    let play = &session.branch_run().play;
+                    let play = &session.timeline().branch_run().play;
                     Err(Error::new(say(play, "control", &Phrase::new(reason))))
                 }
             };
@@ -64,19 +64,19 @@ pub fn control_change(
 
 /// The scenario's network with the loss, duplication, latency and data centres of this moment.
 pub(super) fn network_in_force(session: &Session) -> Network {
-    let play = &session.branch_run().play;
+    let play = &session.timeline().branch_run().play;
     let config = play.network().config;
     Network {
-        overrides: play.distances().overrides_in(&session.opened_scenario().network),
+        overrides: play.distances().overrides_in(&session.timeline().opened_scenario().network),
         latency_us: [config.latency.min.0, config.latency.max.0],
         loss_ppm: config.loss_ppm,
         duplicate_ppm: config.duplicate_ppm,
-        ..session.opened_scenario().network.clone()
+        ..session.timeline().opened_scenario().network.clone()
     }
 }
 
 fn network_input(session: &Session, setting: NetworkSetting, value: u64) -> Input {
-    let mut network = session.opened_scenario().network.clone();
+    let mut network = session.timeline().opened_scenario().network.clone();
     let [min, max] = network.latency_us;
     settings::set_network_value(&mut network, SettingScope::All, setting, value);
     match setting {
@@ -92,7 +92,7 @@ fn network_input(session: &Session, setting: NetworkSetting, value: u64) -> Inpu
 
 fn resize_inputs(session: &Session, resize: &Resize, size: u64) -> Result<Vec<Input>, Error> {
     let Resize { node: asked, request, joining, shut_down, .. } = resize;
-    let is_down = |node| session.simulated_condition(node) == Condition::Down;
+    let is_down = |node| session.timeline().simulated_condition(node) == Condition::Down;
     let returning = joining.iter().copied().filter(|node| is_down(*node));
     let mut inputs: Vec<Input> = returning.map(|node| Input::Restart { node }).collect();
     let mut sides = sides_as_cut(session);
@@ -119,7 +119,7 @@ fn resize_inputs(session: &Session, resize: &Resize, size: u64) -> Result<Vec<In
 
 /// The sides of the partition in the order of its input, which is their order in the picture.
 pub(super) fn sides_as_cut(session: &Session) -> Vec<Vec<NodeId>> {
-    let run = &session.branch_run().play.run;
+    let run = &session.timeline().branch_run().play.run;
     let mut done = run.inputs()[..run.view().inputs_done()].iter().rev();
     let groups = done.find_map(|scheduled| match &scheduled.input {
         faultline_sim::Input::Cut { groups } => Some(&groups[..]),
@@ -148,7 +148,7 @@ fn replayed_with(session: &Session, control: &ControlRow, value: u64) -> Result<
     // The actions no longer apply, so the cluster starts with the size that its slider shows.
     let start = start_of(&scenario)?;
     let mut start = keeping_settings(session, &start).unwrap_or(start);
-    settings::set(&mut start, session.protocol_entry(), &control.row, value)?;
+    settings::set(&mut start, session.timeline().protocol_entry(), &control.row, value)?;
     Ok(start)
 }
 
@@ -168,7 +168,7 @@ fn has_membership_of(session: &Session, replay: &Scenario) -> Result<bool, Error
 /// Lets a replay of a session open at the last action that the reader has seen.
 pub fn open_at_last_action(session: &Session, replay: &mut Scenario) {
     // An action at this very moment is planned a microsecond later.
-    let now = session.moment().time + Span(1);
+    let now = session.timeline().moment().time + Span(1);
     let times = replay.inputs.iter().map(|scheduled| scheduled.at);
     replay.open_us = Some(times.filter(|time| *time <= now).max().unwrap_or(Time::ZERO));
 }
@@ -177,7 +177,8 @@ pub fn open_at_last_action(session: &Session, replay: &mut Scenario) {
 /// them already, or cannot have them.
 #[must_use]
 pub fn keeping_settings(session: &Session, start: &Scenario) -> Option<Scenario> {
-    let Scenario { config, workload, seed, .. } = session.opened_scenario();
+    let timeline = session.timeline();
+    let Scenario { config, workload, seed, .. } = timeline.opened_scenario();
     let mut kept = Scenario {
         config: config.clone(),
         network: network_in_force(session),
@@ -189,8 +190,8 @@ pub fn keeping_settings(session: &Session, start: &Scenario) -> Option<Scenario>
     for size in controls_of(session).iter().filter(|control| !control.control.resizes.is_empty()) {
         kept.config.insert(size.id.to_owned(), size.row.value);
     }
-    kept.resize_sites(Some(session.nodes()));
-    let protocol = session.protocol_entry();
+    kept.resize_sites(Some(timeline.nodes()));
+    let protocol = timeline.protocol_entry();
     let settings =
         |it: &Scenario| (protocol.values(it).ok(), it.network.clone(), it.workload, it.seed);
     (settings(&kept) != settings(start) && kept.adapt_to_settings().is_ok()).then_some(kept)

@@ -124,7 +124,7 @@ pub fn caution_of(session: &Session) -> Option<String> {
         let property = rules.into_iter().find(|rule| rule.value > 0)?.breaks?;
         Some(Phrase::new("rule-is-off").with_phrase("property", Phrase::text(property)))
     })?;
-    Some(say(&session.branch_run().play, "caution", &caution))
+    Some(say(&session.timeline().branch_run().play, "caution", &caution))
 }
 
 fn control_row(session: &Session, control: &Control, rows: &[SettingRow]) -> Option<ControlRow> {
@@ -138,7 +138,7 @@ fn control_row(session: &Session, control: &Control, rows: &[SettingRow]) -> Opt
     };
     let mut row =
         settings::with_real_value(session, rows.iter().find(|row| row.setting == setting)?.clone());
-    let play = &session.branch_run().play;
+    let play = &session.timeline().branch_run().play;
     let is_inside = id == "latency" && !play.shown_sites().is_empty();
     row.name = say(play, "control", &Phrase::new(if is_inside { "latency-inside" } else { id }));
     let in_force = match setting {

@@ -1,7 +1,7 @@
 //! The run on the first screen of the page.
 
 use crate::sources::library;
-use crate::{Error, Scenario, Session, Staging};
+use crate::{Error, Scenario, Session, Staging, describe};
 use faultline_kernel::{NodeId, RoleShape, Span, Time};
 use faultline_sim::{Condition, Input, MarkLevel, Workload};
 
@@ -31,7 +31,8 @@ pub fn scenario() -> Result<Scenario, Error> {
 /// that it names, and how many nodes are running.
 #[must_use]
 pub fn news(session: &Session) -> (&'static str, NodeId, usize) {
-    let (nodes, run) = (session.scene().nodes, &session.branch_run().play.run);
+    let timeline = session.timeline();
+    let (nodes, run) = (describe::scene(timeline).nodes, &timeline.branch_run().play.run);
     let running = nodes.iter().filter(|node| node.condition == Condition::Up);
     let count = running.clone().count();
     let leaders = running.filter(|node| node.role.shape == RoleShape::Crowned);
@@ -44,9 +45,9 @@ pub fn news(session: &Session) -> (&'static str, NodeId, usize) {
         return ("leads", leader, count);
     };
     let is_election = |(event, mark): &(u32, crate::TimelineMark)| {
-        mark.kind == MarkLevel::Leadership && *event < session.moment().events
+        mark.kind == MarkLevel::Leadership && *event < timeline.moment().events
     };
-    let marks = session.branch_run().marks().iter().rev();
+    let marks = timeline.branch_run().marks().iter().rev();
     let has_taken_over = marks.take_while(|(_, mark)| mark.moment.time > last.at).any(is_election);
     match last.input {
         _ if has_taken_over => ("took-over", leader, count),

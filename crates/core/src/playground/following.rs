@@ -5,11 +5,10 @@ use super::circumstances::RunAt;
 use super::journal::{Journal, JournalIcon, JournalLine, journal_of, run_at_end};
 use super::narration::{Narration, narration_of, run_at};
 use super::reading::{self, Reading};
-use crate::Session;
 use crate::base::scene::Moment;
 use crate::forms::settings;
 use crate::picture::Remark;
-use crate::session::received::is_received;
+use crate::{DisplayState, Session, describe};
 use faultline_kernel::illustration::{Bars, Phrase};
 use faultline_kernel::playground::Claim;
 use faultline_sim::EventKind;
@@ -59,33 +58,38 @@ impl Follower {
     /// changes no revision.
     ///
     /// Its buttons are for a toolbar, so they do not depend on the selected node.
-    pub fn follow(&mut self, session: &mut Session) -> Option<Narration> {
-        if self.protocol != session.protocol() {
-            *self = Self { protocol: session.protocol(), ..Self::default() };
+    pub fn follow(
+        &mut self,
+        session: &mut Session,
+        display: &mut DisplayState,
+    ) -> Option<Narration> {
+        if self.protocol != session.timeline().protocol() {
+            *self = Self { protocol: session.timeline().protocol(), ..Self::default() };
         }
-        let is_same_run =
-            self.journal.read(run_at_end(session), session.readers_events().as_deref());
+        let is_same_run = self
+            .journal
+            .read(run_at_end(session), display.readers_events(session.timeline()).as_deref());
         if !is_same_run {
             self.searched_until = 0;
         }
-        let Some(mut narration) = narration_of(session) else {
-            session.set_remark(None);
+        let Some(mut narration) = narration_of(session, display.selected) else {
+            display.set_remark(session.timeline(), None);
             return None;
         };
         self.read(session, &mut narration, is_same_run);
-        point_at(session, &narration, self.earlier_chart.clone());
-        if session.selected().is_some() {
+        point_at(session, display, &narration, self.earlier_chart.clone());
+        if display.selected.is_some() {
             narration.buttons = run_at(session).buttons(None, &|_| true);
         }
         super::hints::shorten(session, &mut narration);
-        self.was_received |= is_received(session);
+        self.was_received |= display.is_received;
         if !self.was_received {
             self.find_earlier_goals(session, narration.goals.len());
         }
-        let is_senders = is_received(session) && !session.can_undo();
+        let is_senders = display.is_received && !session.timeline().can_undo();
         for goal in &mut narration.goals {
             // That a goal was not yet reached in the past does not make it the reader's.
-            if is_senders == goal.is_reached && (is_senders || session.at_end()) {
+            if is_senders == goal.is_reached && (is_senders || session.timeline().at_end()) {
                 self.senders.retain(|id| *id != goal.id);
                 self.senders.extend(is_senders.then_some(goal.id));
             }
@@ -106,7 +110,7 @@ impl Follower {
     /// Whether a text may come or go now, although nothing has happened in the run.
     #[must_use]
     pub fn is_due(&self, session: &Session) -> bool {
-        self.reading.changes_between(self.seen.played_seconds, session.played_seconds())
+        self.reading.changes_between(self.seen.played_seconds, session.playback().played_seconds())
     }
 
     /// A sentence for the reader's last request, if neither a message nor a new decision shows
@@ -118,8 +122,10 @@ impl Follower {
     /// Keeps the chart beside the graph before a setting changes. Later pictures show it faintly,
     /// with this label.
     pub fn keep_chart(&mut self, session: &Session, label: String) {
-        let play = &session.branch_run().play;
-        let chart = crate::picture::columns(play, &session.scene(), session.opened_scenario());
+        let timeline = session.timeline();
+        let play = &timeline.branch_run().play;
+        let chart =
+            crate::picture::columns(play, &describe::scene(timeline), timeline.opened_scenario());
         if let Some(mut chart) = chart.filter(|chart| chart.bars.len() >= COMPARED_COLUMNS_MIN) {
             chart.title = Phrase::text(label);
             self.earlier_chart = Some(chart);
@@ -134,7 +140,7 @@ impl Follower {
             events: run.moment.events,
             inputs: run.world.inputs_done(),
             interventions: settings::intervention_count(session),
-            played_seconds: session.played_seconds(),
+            played_seconds: session.playback().played_seconds(),
             line: lines.last().map(|line| line.event),
         };
         let before = std::mem::replace(&mut self.seen, now);
@@ -145,16 +151,16 @@ impl Follower {
         if !goes_on {
             self.reading = Reading::default();
         }
-        if session.playing() && !session.is_step_by_step() {
+        if session.playback().playing() && !session.timeline().is_step_by_step() {
             narration.situation = reading::situation(narration);
             narration.journal = journal.clone();
             self.reading.play(narration, lines, now.played_seconds, has_acted);
         } else {
-            run.add_journal(narration, journal.clone(), session.is_step_by_step());
+            run.add_journal(narration, journal.clone(), session.timeline().is_step_by_step());
             self.reading.rest(narration, lines, now.played_seconds);
         }
         let new = &lines[lines.partition_point(|line| Some(line.event) <= before.line)..];
-        if now.inputs > before.inputs && run.moment == session.end() {
+        if now.inputs > before.inputs && run.moment == session.timeline().end() {
             let is_explained = new.iter().any(|line| !line.is_action);
             self.answer = run.answer_to_press(before.events, is_explained);
         }
@@ -162,8 +168,10 @@ impl Follower {
             // An action that is played back is news to the reader, and needs time to be read.
             let is_news = |line: &&JournalLine| line.is_action && line.icon != JournalIcon::Hand;
             let count = new.iter().filter(is_news).count();
-            if count > 0 && session.playing() && !session.at_end() {
-                session.rest_at_action(self.reading.seconds_for(count, now.played_seconds));
+            if count > 0 && session.playback().playing() && !session.timeline().at_end() {
+                session
+                    .playback_mut()
+                    .rest_at_action(self.reading.seconds_for(count, now.played_seconds));
             }
             new.iter().for_each(|line| give_time(session, line));
         }
@@ -172,7 +180,7 @@ impl Follower {
     /// A goal lasts until an action undoes it. After a reload, the moments before the actions have
     /// not been seen, so these are looked at here.
     fn find_earlier_goals(&mut self, session: &Session, goals: usize) {
-        let play = &session.branch_run().play;
+        let play = &session.timeline().branch_run().play;
         for line in self.journal.lines().iter().filter(|line| line.is_action) {
             if line.event < self.searched_until || self.reached.len() == goals {
                 continue;
@@ -194,30 +202,35 @@ impl Follower {
 /// and rests at a fact.
 fn give_time(session: &mut Session, line: &JournalLine) {
     let is_fault = matches!(line.icon, JournalIcon::Cut | JournalIcon::Crash);
-    session.shorten_wait(if is_fault { WAITING_MS_MAX } else { 0.0 });
-    let record = session.branch_run().play.run.log().get(line.event);
+    session.playback_mut().shorten_wait(if is_fault { WAITING_MS_MAX } else { 0.0 });
+    let record = session.timeline().branch_run().play.run.log().get(line.event).copied();
     if let Some(record) = record.filter(|record| record.kind() == EventKind::Send) {
-        session.rest_at((record.kind(), record.subkind()));
+        session.playback_mut().rest_at((record.kind(), record.subkind()));
     }
 }
 
 /// `narration_of` with its journal, as a reader who pauses here gets it. The picture
 /// points at its explanation until the next event.
-pub fn point_at_narration(session: &mut Session) -> Option<Narration> {
-    let Some(mut narration) = narration_of(session) else {
-        session.set_remark(None);
+pub fn point_at_narration(session: &Session, display: &mut DisplayState) -> Option<Narration> {
+    let Some(mut narration) = narration_of(session, display.selected) else {
+        display.set_remark(session.timeline(), None);
         return None;
     };
     run_at(session).add_journal(
         &mut narration,
-        journal_of(session).into(),
-        session.is_step_by_step(),
+        journal_of(session, display).into(),
+        session.timeline().is_step_by_step(),
     );
-    point_at(session, &narration, None);
+    point_at(session, display, &narration, None);
     Some(narration)
 }
 
-fn point_at(session: &mut Session, narration: &Narration, earlier_chart: Option<Bars>) {
+fn point_at(
+    session: &Session,
+    display: &mut DisplayState,
+    narration: &Narration,
+    earlier_chart: Option<Bars>,
+) {
     let world = run_at(session).world;
     // A field that a decision speaks of may have changed again, and is then not highlighted.
     let still_holds = |claim: &Claim| {
@@ -228,16 +241,17 @@ fn point_at(session: &mut Session, narration: &Narration, earlier_chart: Option<
     let event = remark.explanation.events.first().copied();
     // While the run plays, a message that has been seen to arrive would seem to be sent again.
     remark.explanation.is_old_news |=
-        session.playing() || event.is_some_and(|it| has_moved_on_from(session, it));
+        session.playback().playing() || event.is_some_and(|it| has_moved_on_from(session, it));
     remark.earlier_chart = earlier_chart;
-    session.set_remark(Some(remark));
+    display.set_remark(session.timeline(), Some(remark));
 }
 
 /// Whether timers have kept the run going since an event. The message that led to that event
 /// would look stuck among the newer ones.
 fn has_moved_on_from(session: &Session, event: u32) -> bool {
-    let count = session.moment().events.saturating_sub(event).min(REPLAYED_MAX);
-    let since = session.branch_run().play.run.log().iter_from(event).take(count as usize);
+    let count = session.timeline().moment().events.saturating_sub(event).min(REPLAYED_MAX);
+    let since =
+        session.timeline().branch_run().play.run.log().iter_from(event).take(count as usize);
     since.filter(|record| record.kind() == EventKind::Timer).nth(1).is_some()
 }
 

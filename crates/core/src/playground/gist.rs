@@ -7,10 +7,8 @@ use super::wording::{append, message, split_first_sentence};
 use crate::base::scene::Moment;
 use crate::catalogue::protocol_catalogue::STARTS;
 use crate::catalogue::words::translated;
-use crate::session::received::is_received;
-use crate::session::story::captions::what_if_start;
 use crate::sources::library;
-use crate::{Scenario, Session};
+use crate::{DisplayState, Scenario, Session};
 use faultline_kernel::Time;
 use faultline_kernel::illustration::Phrase;
 use faultline_kernel::playground::Tone;
@@ -57,10 +55,12 @@ pub fn has_senders_title(run: &Scenario) -> bool {
 
 /// The gist of a received run, for as long as it waits where its link has opened it.
 #[must_use]
-pub fn gist(session: &Session, narration: &Narration) -> Option<Gist> {
-    let (opened, now) = (session.opened_scenario(), session.moment());
-    let is_untouched = !session.playing() && !session.can_undo() && !session.can_redo();
-    if !is_received(session) || !is_untouched || opened.moment?.time != now.time {
+pub fn gist(session: &Session, display: &DisplayState, narration: &Narration) -> Option<Gist> {
+    let timeline = session.timeline();
+    let (opened, now) = (timeline.opened_scenario(), timeline.moment());
+    let is_untouched =
+        !session.playback().playing() && !timeline.can_undo() && !timeline.can_redo();
+    if !display.is_received || !is_untouched || opened.moment?.time != now.time {
         return None;
     }
     let events = first_own_event(session)..now.events;
@@ -95,10 +95,12 @@ pub fn gist(session: &Session, narration: &Narration) -> Option<Gist> {
 /// The event from which on a run is its maker's: where it leaves its story, or else where it first
 /// has an input that no start of the playground has.
 pub(crate) fn first_own_event(session: &Session) -> u32 {
-    what_if_start(session).unwrap_or_else(|| {
-        let starts = STARTS.iter().filter_map(|it| library::scenario(session.protocol(), it).ok());
+    session.story().what_if_start().unwrap_or_else(|| {
+        let starts = STARTS
+            .iter()
+            .filter_map(|it| library::scenario(session.timeline().protocol(), it).ok());
         let given = Vec::from_iter(starts.flat_map(|start| start.inputs));
-        let play = &session.branch_run().play;
+        let play = &session.timeline().branch_run().play;
         let own = play.inputs().into_iter().find(|input| {
             input.after.is_some() || given.iter().all(|planned| planned.at != input.at)
         });
@@ -118,7 +120,7 @@ fn told(session: &Session, actions: &[&JournalLine]) -> String {
         let is_last = index + 1 == actions.len();
         if is_last && left_out > 0 {
             let count = Phrase::default().with("count", left_out as u64);
-            let more = message(&session.branch_run().play, "told-more-actions", &count);
+            let more = message(&session.timeline().branch_run().play, "told-more-actions", &count);
             append(&mut text, &more.unwrap_or_default());
         }
         if is_last || index + 1 < ACTIONS_MAX {
@@ -130,7 +132,7 @@ fn told(session: &Session, actions: &[&JournalLine]) -> String {
 
 /// The last moment before a line. Without one it is that at which all nodes have started.
 pub(crate) fn moment_before(session: &Session, line: Option<&JournalLine>) -> Moment {
-    let log = session.branch_run().play.run.log();
+    let log = session.timeline().branch_run().play.run.log();
     match line.and_then(|line| Some((line.event, log.get(line.event)?.time))) {
         Some((event, time)) => Moment { events: log.step_begin(event), time },
         None => Moment { events: log.count_until(Time::ZERO), ..Moment::default() },

@@ -45,7 +45,7 @@ struct Progress<'a> {
 impl Progress<'_> {
     /// What remains of a hint; `None` if all of it does.
     fn hint(&self, goal: &str, actions: &[(Time, Input)]) -> Option<String> {
-        let steps = guidance::list(self.session.protocol(), "hints", goal);
+        let steps = guidance::list(self.session.timeline().protocol(), "hints", goal);
         let (mut open, moves): (Vec<_>, Vec<_>) =
             (1..).zip(steps.iter().copied()).partition(|(_, step)| Target::parse(step).is_some());
         open.retain(|(_, step)| !self.is_set(step));
@@ -59,7 +59,7 @@ impl Progress<'_> {
         if open.len() == steps.len() {
             return None;
         }
-        let play = &self.session.branch_run().play;
+        let play = &self.session.timeline().branch_run().play;
         // A button may appear only once the steps before it are done.
         let texts = open.into_iter().map_while(|(number, step): (u32, _)| {
             let own = message(play, &format!("goal-{goal}-step-{number}"), &Phrase::default());
@@ -99,7 +99,9 @@ impl Progress<'_> {
         let (verb, object) = step.split_once(' ').unwrap_or((step, ""));
         let phrase = Phrase::new(verb);
         Some(match verb {
-            "crash" | "cut" => phrase.with("node", self.node(object, self.session.moment().time)?),
+            "crash" | "cut" => {
+                phrase.with("node", self.node(object, self.session.timeline().moment().time)?)
+            }
             "press" | "repeat" => {
                 let ButtonRow { short, label, .. } = self.button(object)?;
                 phrase.with_phrase("button", Phrase::text(short.as_ref().unwrap_or(label).clone()))
@@ -117,7 +119,7 @@ impl Progress<'_> {
         if name != "leader" {
             return NodeId::parse(name);
         }
-        let play = &self.session.branch_run().play;
+        let play = &self.session.timeline().branch_run().play;
         let (log, index) = (play.run.log(), play.log_index());
         let latest = index.milestones(log.count_until(time)).iter().rev().take(SEARCHED_MAX);
         let mut records = latest.filter_map(|event| log.get(*event));

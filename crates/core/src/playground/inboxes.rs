@@ -44,18 +44,19 @@ pub struct WaitingTimer {
 /// held.
 #[must_use]
 pub fn inboxes_of(session: &Session) -> Vec<Inbox> {
-    let play = &session.branch_run().play;
+    let timeline = session.timeline();
+    let play = &timeline.branch_run().play;
     if !play.network().holding() {
         return Vec::new();
     }
     let inbox = |node| Inbox { node, messages: Vec::new(), timers: timers(play, node) };
-    let mut inboxes: Vec<Inbox> = (0..).map(NodeId).take(session.nodes()).map(inbox).collect();
+    let mut inboxes: Vec<Inbox> = (0..).map(NodeId).take(timeline.nodes()).map(inbox).collect();
     let mut flights = play.messages();
     flights.sort_by_key(|flight| flight.sent_by);
     for flight in &flights {
         inboxes[flight.name.to.index()].messages.push(waiting_message(play, flight));
     }
-    let absent = session.absent_nodes();
+    let absent = timeline.absent_nodes();
     inboxes.retain(|inbox| !absent.contains(&inbox.node));
     inboxes
 }

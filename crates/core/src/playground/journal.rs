@@ -9,7 +9,7 @@ use super::wording::{impersonal, message, say, split_first_sentence};
 use crate::base::scene::Moment;
 use crate::catalogue::words;
 use crate::run::event_text::EventFormatter;
-use crate::{HeadlessRun, Session};
+use crate::{DisplayState, HeadlessRun, Session};
 use faultline_kernel::illustration::Phrase;
 use faultline_kernel::playground::Tone;
 use faultline_sim::{EventKind, Record};
@@ -95,15 +95,15 @@ pub struct Journal {
 /// The latest actions and outcomes of all that was played of this branch, the oldest first.
 /// Going back to an earlier moment does not change it.
 #[must_use]
-pub fn journal_of(session: &Session) -> Vec<JournalLine> {
+pub fn journal_of(session: &Session, display: &DisplayState) -> Vec<JournalLine> {
     let mut journal = Journal::default();
-    journal.read(run_at_end(session), session.readers_events().as_deref());
+    journal.read(run_at_end(session), display.readers_events(session.timeline()).as_deref());
     journal.lines.to_vec()
 }
 
 pub(super) fn run_at_end(session: &Session) -> RunAt<'_> {
-    let play = &session.branch_run().play;
-    RunAt { play, world: play.run.head(), moment: session.end(), selected: None }
+    let play = &session.timeline().branch_run().play;
+    RunAt { play, world: play.run.head(), moment: session.timeline().end(), selected: None }
 }
 
 impl Journal {

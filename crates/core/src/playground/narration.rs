@@ -10,7 +10,6 @@ use super::sentence_row::SentenceRow;
 use super::wording::{message, say};
 use crate::base::scene::Moment;
 use crate::run::event_text::EventFormatter;
-use crate::session::story::captions::what_if_start;
 use crate::{EventRow, HeadlessRun, Input, Session};
 use faultline_kernel::illustration::{Argument, Phrase};
 use faultline_kernel::playground::{Action, Button, Control, Playground, Sentence, Tone};
@@ -83,23 +82,25 @@ impl Narration {
 
 /// What is going on at this moment. It is `None` while the session is on its way to another
 /// moment, and if the protocol has no playground. In the page, [`crate::load_protocol`] must
-/// have loaded even the first protocol.
+/// have loaded even the first protocol. The buttons are aimed at the selected node.
 #[must_use]
-pub fn narration_of(session: &Session) -> Option<Narration> {
+pub fn narration_of(session: &Session, selected: Option<NodeId>) -> Option<Narration> {
     let rows = |controls: &[Control]| control_rows(session, controls);
-    let narration = || run_at(session).narration(&rows, what_if_start(session));
-    session.branch_run().play.run.is_seek_done().then(narration)?
+    let selected = selected.filter(|node| node.index() < session.timeline().nodes());
+    let narration =
+        || RunAt { selected, ..run_at(session) }.narration(&rows, session.story().what_if_start());
+    session.timeline().branch_run().play.run.is_seek_done().then(narration)?
 }
 
 pub(super) fn run_at(session: &Session) -> RunAt<'_> {
-    let play = &session.branch_run().play;
-    RunAt { play, world: play.run.view(), moment: session.moment(), selected: session.selected() }
+    let play = &session.timeline().branch_run().play;
+    RunAt { play, world: play.run.view(), moment: session.timeline().moment(), selected: None }
 }
 
 /// The protocol's requests and timeouts that can be aimed at this node or name it, for its menu.
 #[must_use]
 pub fn buttons_at(session: &Session, node: NodeId) -> Vec<ButtonRow> {
-    if !session.branch_run().play.run.is_seek_done() {
+    if !session.timeline().branch_run().play.run.is_seek_done() {
         return Vec::new();
     }
     let named = Argument::Value(node.into());

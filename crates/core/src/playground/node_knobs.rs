@@ -28,16 +28,20 @@ pub fn knobs_at(session: &Session, node: NodeId) -> Vec<KnobOffer> {
             None => offer_naming(knob, session, &rows, node),
         }
     };
-    NODE_KNOBS.iter().filter(|knob| knob.protocol == session.protocol()).filter_map(offer).collect()
+    NODE_KNOBS
+        .iter()
+        .filter(|knob| knob.protocol == session.timeline().protocol())
+        .filter_map(offer)
+        .collect()
 }
 
 /// The sentence for a replay with this value, if the knob holds the number of a node.
 #[must_use]
 pub fn replayed_at_node(session: &Session, row: &SettingRow, value: u64) -> Option<String> {
     let Setting::Knob(id) = row.setting else { return None };
-    let knob = node_knobs::holding_node(session.protocol(), id)?;
+    let knob = node_knobs::holding_node(session.timeline().protocol(), id)?;
     let (attribute, number) = if value > 0 { ("-with", value) } else { ("-without", row.value) };
-    let node = numbered(number).filter(|node| node.index() < session.nodes())?;
+    let node = numbered(number).filter(|node| node.index() < session.timeline().nodes())?;
     label_of(&knob, session, attribute, node)
 }
 
@@ -48,7 +52,7 @@ fn offer_naming(
     rows: &[SettingRow],
     node: NodeId,
 ) -> Option<KnobOffer> {
-    let (play, number) = (&session.branch_run().play, u64::from(node.0) + 1);
+    let (play, number) = (&session.timeline().branch_run().play, u64::from(node.0) + 1);
     let own = || knob.knobs.iter().filter_map(|id| row_of(rows, id));
     if let Some(row) = own().find(|row| row.value == number) {
         let label = label_of(knob, session, "-back", node)?;
@@ -87,7 +91,7 @@ fn offer_in_group(
 
 fn label_of(knob: &NodeKnob, session: &Session, attribute: &str, node: NodeId) -> Option<String> {
     let id = ["at-node-", knob.id, attribute].concat();
-    message(&session.branch_run().play, &id, &Phrase::default().with("node", node))
+    message(&session.timeline().branch_run().play, &id, &Phrase::default().with("node", node))
 }
 
 fn row_of<'a>(rows: &'a [SettingRow], id: &'static str) -> Option<&'a SettingRow> {
@@ -101,9 +105,11 @@ fn numbered(number: u64) -> Option<NodeId> {
 
 /// Whether the other knobs allow the change, if necessary with a broken rule.
 fn is_possible(session: &Session, offer: &KnobOffer) -> bool {
-    let protocol = session.protocol_entry();
+    let protocol = session.timeline().protocol_entry();
     let index = protocol.knobs.iter().position(|knob| Setting::Knob(knob.id) == offer.setting);
-    let (Some(index), Ok(mut values)) = (index, protocol.values(session.opened_scenario())) else {
+    let (Some(index), Ok(mut values)) =
+        (index, protocol.values(session.timeline().opened_scenario()))
+    else {
         return false;
     };
     values[index] = offer.value;

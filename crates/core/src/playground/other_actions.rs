@@ -38,7 +38,7 @@ pub fn without_action(session: &Session, event: u32) -> Result<Scenario, Error> 
             kept.push(ScheduledInput { input: Input::Timers { on: true }, ..input });
         }
     }
-    replay(session, as_planned(&run.play.run, kept), session.end().time)
+    replay(session, as_planned(&run.play.run, kept), session.timeline().end().time)
 }
 
 /// Whether the last action was in the past, and has left later actions behind in another branch.
@@ -50,12 +50,13 @@ pub fn has_dropped_actions(session: &Session) -> bool {
 /// A branch keeps what was planned, except in a run that comes from a script. Such a plan is the
 /// reader's own if there is no story and no script, as after a replay.
 fn dropped_actions(session: &Session) -> Inputs {
-    let Some(left) = session.branch_just_left() else { return Vec::new() };
+    let timeline = session.timeline();
+    let Some(left) = timeline.branch_just_left() else { return Vec::new() };
     let mut inputs = left.play.inputs();
-    let drops_plan = session.opened_scenario().steps.is_empty()
-        && session.opened_scenario().script().is_none()
+    let drops_plan = timeline.opened_scenario().steps.is_empty()
+        && timeline.opened_scenario().script().is_none()
         && inputs.iter().any(|it| it.input.switches_timers());
-    inputs.drain(..session.branch_run().inherited_inputs.min(inputs.len()));
+    inputs.drain(..timeline.branch_run().inherited_inputs.min(inputs.len()));
     inputs.retain(|it| it.after.is_some() || drops_plan && !it.input.is_preparation());
     inputs
 }
@@ -65,9 +66,10 @@ fn dropped_actions(session: &Session) -> Inputs {
 /// # Errors
 /// Why the run is impossible with them.
 pub fn with_dropped_actions(session: &Session) -> Result<Scenario, Error> {
-    let own = session.branch_run();
-    let (mut inputs, mut end) = (as_planned(&own.play.run, own.play.inputs()), session.end().time);
-    if let Some(left) = session.branch_just_left() {
+    let timeline = session.timeline();
+    let own = timeline.branch_run();
+    let (mut inputs, mut end) = (as_planned(&own.play.run, own.play.inputs()), timeline.end().time);
+    if let Some(left) = timeline.branch_just_left() {
         let earliest = own.forked_at.time + Span(1);
         let plan =
             |it: ScheduledInput<_>| ScheduledInput { at: it.at.max(earliest), after: None, ..it };

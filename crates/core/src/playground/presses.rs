@@ -14,10 +14,11 @@ use faultline_sim::{Condition, EventKind, Input, Record};
 /// it the faults of this moment. A reader may have prepared those for the next attempt.
 #[must_use]
 pub fn fresh_start(session: &Session) -> (Scenario, Vec<crate::Input>) {
+    let timeline = session.timeline();
     let mut empty = Scenario { open_us: None, ..settings::branch_as_scenario(session) };
     empty.inputs.clear();
     empty.disks.clear();
-    let (network, absent) = (session.branch_run().play.network(), session.absent_nodes());
+    let (network, absent) = (timeline.branch_run().play.network(), timeline.absent_nodes());
     let is_present = |node: &NodeId| !absent.contains(node);
     let mut sides = sides_as_cut(session);
     sides.iter_mut().for_each(|side| side.retain(is_present));
@@ -25,21 +26,21 @@ pub fn fresh_start(session: &Session) -> (Scenario, Vec<crate::Input>) {
     let mut faults = Vec::from_iter((sides.len() > 1).then(|| Input::cut(&sides)));
     let cuts = network.cuts().iter().filter(|(from, to)| is_present(from) && is_present(to));
     faults.extend(cuts.map(|&(from, to)| Input::CutLink { from, to, both: false }));
-    let nodes = (0..).map(NodeId).take(session.nodes()).filter(is_present);
-    faults.extend(nodes.filter_map(|node| match session.simulated_condition(node) {
+    let nodes = (0..).map(NodeId).take(timeline.nodes()).filter(is_present);
+    faults.extend(nodes.filter_map(|node| match timeline.simulated_condition(node) {
         Condition::Up => None,
         Condition::Down => Some(Input::Crash { node }),
         Condition::Paused => Some(Input::Pause { node }),
     }));
     faults.extend(crate::forms::link_form::changes(session).into_iter().map(Input::Override));
-    faults.extend(session.is_step_by_step().then_some(Input::StepByStep));
+    faults.extend(timeline.is_step_by_step().then_some(Input::StepByStep));
     (keeping_settings(session, &empty).unwrap_or(empty), faults)
 }
 
 /// The intervention that *Undo* would take back, as a sentence, if it is a single one.
 #[must_use]
 pub fn change_to_undo(session: &Session) -> Option<String> {
-    session.text_of_input_to_undo()
+    session.timeline().text_of_input_to_undo()
 }
 
 impl RunAt<'_> {

@@ -27,7 +27,7 @@ pub struct Remedy {
 /// violation it is otherwise the rule that was broken on purpose.
 #[must_use]
 pub fn remedy_for(session: &Session, sentence: &SentenceRow) -> Option<Remedy> {
-    let named = guidance::list(session.protocol(), "remedies", sentence.id).into_iter();
+    let named = guidance::list(session.timeline().protocol(), "remedies", sentence.id).into_iter();
     let is_met = |text| Target::parse(text).and_then(|it| remedy_towards(session, it)).is_none();
     let named = named.take_while(|&text| text.strip_prefix("if ").is_none_or(is_met));
     let targets = named.filter_map(|text| Target::parse_with(text, &sentence.numbers));
@@ -50,9 +50,10 @@ fn remedy_towards(session: &Session, target: Target) -> Option<Remedy> {
 
 fn restored_rule(session: &Session, claim: &Claim) -> Option<Remedy> {
     let Claim::Violated(property) = *claim else { return None };
-    let (play, [_, rules]) = (&session.branch_run().play, settings::knob_settings(session));
+    let (play, [_, rules]) =
+        (&session.timeline().branch_run().play, settings::knob_settings(session));
     let property = play.protocol.about.properties[usize::from(property)].id;
-    let name = Some(word(&[session.protocol(), "property", property]));
+    let name = Some(word(&[session.timeline().protocol(), "property", property]));
     let row = rules.into_iter().find(|rule| rule.value > 0 && rule.breaks == name)?;
     Some(Remedy { label: say(play, "advice", &Phrase::new("rule")), row, value: 0 })
 }
@@ -68,5 +69,5 @@ pub(super) fn advice_for(session: &Session, row: &SettingRow, value: u64) -> Str
         _ => Phrase::new("number").with("value", value),
     };
     let phrase = phrase.with_phrase("name", Phrase::text(setting_title(session, row)));
-    say(&session.branch_run().play, "advice", &phrase)
+    say(&session.timeline().branch_run().play, "advice", &phrase)
 }

@@ -18,7 +18,7 @@ pub fn setting_title(session: &Session, row: &SettingRow) -> String {
         Setting::InterventionTime(_) => return row.name.clone(),
         _ => "",
     };
-    message(&session.branch_run().play, &["control-", id].concat(), &Phrase::default())
+    message(&session.timeline().branch_run().play, &["control-", id].concat(), &Phrase::default())
         .unwrap_or_else(|| shortened(&row.name))
 }
 

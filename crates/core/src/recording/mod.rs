@@ -68,7 +68,7 @@ pub fn scenario(recording: Recording) -> Result<Scenario, Error> {
 /// What there is to say about the recording of a session, if it plays one.
 #[must_use]
 pub fn summary(session: &Session) -> Option<Summary> {
-    let script = script_of(session.opened_scenario())?;
+    let script = script_of(session.timeline().opened_scenario())?;
     let recording = &script.recording;
     let servers = recording.nodes.iter().filter(|node| node.class == Class::Server).count();
     let counts = [
@@ -100,15 +100,15 @@ pub fn client_operations(
     session: &Session,
     most: usize,
 ) -> Option<(Vec<ClientOperation>, Linearizability)> {
-    let script = script_of(session.opened_scenario())?;
-    Some(operations::shown(&script, session.moment().time, most))
+    let script = script_of(session.timeline().opened_scenario())?;
+    Some(operations::shown(&script, session.timeline().moment().time, most))
 }
 
 /// What the clients' view says in place of linearizability, if the session plays a history whose
 /// operations are not on registers.
 #[must_use]
 pub fn about_operations(session: &Session) -> Option<String> {
-    let script = script_of(session.opened_scenario())?;
+    let script = script_of(session.timeline().opened_scenario())?;
     let id = match script.recording.verdict.as_ref().map(|verdict| verdict.validity) {
         Some(Validity::Valid) => "recording-valid",
         Some(Validity::Invalid) => "recording-invalid-operations",
@@ -121,13 +121,13 @@ pub fn about_operations(session: &Session) -> Option<String> {
 /// Whether the times of a session are seconds, or only give the order of a recording's events.
 #[must_use]
 pub fn time_scale(session: &Session) -> TimeScale {
-    session.time_scale()
+    session.timeline().time_scale()
 }
 
 /// How long the last `count` events take before the recording of a session opens, if it plays one.
 #[must_use]
 pub fn opening_span(session: &Session, count: usize) -> Option<Span> {
-    let scenario = session.opened_scenario();
+    let scenario = session.timeline().opened_scenario();
     let (script, opening) = (script_of(scenario)?, scenario.open_us?);
     let events = &script.recording.events;
     let end = events.partition_point(|event| event.at_us <= opening.0);
@@ -137,13 +137,13 @@ pub fn opening_span(session: &Session, count: usize) -> Option<Span> {
 /// The file of the recording of a session, if it plays one.
 #[must_use]
 pub fn to_json(session: &Session) -> Option<String> {
-    Some(script_of(session.opened_scenario())?.recording.to_json())
+    Some(script_of(session.timeline().opened_scenario())?.recording.to_json())
 }
 
 /// The text of a diagram with its events, if the session plays a log with vector clocks.
 #[must_use]
 pub fn as_diagram(session: &Session) -> Option<Result<String, Error>> {
-    let script = script_of(session.opened_scenario())?;
+    let script = script_of(session.timeline().opened_scenario())?;
     (script.recording.source == "shiviz").then(|| diagram_text(&script.recording))
 }
 

@@ -1,7 +1,7 @@
 use super::*;
 use crate::picture::Figures;
 use crate::picture::{Point, Shape, Subject};
-use crate::{Command, Input, NodeId, OperationResult, why};
+use crate::{Command, DisplayState, Input, NodeId, OperationResult, describe, saved, why};
 use faultline_foreign::recording::TIME_US_MAX;
 use faultline_kernel::{KeyedRng, RngPurpose};
 use serde_json::{Value, json};
@@ -36,7 +36,8 @@ fn invalid(fault: &str, at_us: u64, node: &str) -> Value {
 
 /// The events after the nodes have started, each with its time.
 fn told(session: &Session) -> Vec<String> {
-    let rows = session.events(session.nodes() as u32..session.event_count());
+    let timeline = session.timeline();
+    let rows = describe::events(timeline, timeline.nodes() as u32..timeline.event_count());
     rows.iter().map(|row| format!("{} {}", row.time.0, row.text)).collect()
 }
 
@@ -69,9 +70,15 @@ fn it_opens_at_its_first_finding_with_its_own_names_and_causes() {
         "40 c logs: hello",
         "41 The check fails: It is wrong.",
     ];
-    assert_eq!((told(&session), session.opening_command()), (wanted.map(Into::into).into(), None));
-    assert_eq!(session.sentence().map(|row| row.text).as_deref(), Some(&wanted[8][3..]));
-    let why: Vec<_> = session.why(session.event_count() - 2).iter().map(|it| it.time.0).collect();
+    assert_eq!(
+        (told(&session), session.story().opening_command()),
+        (wanted.map(Into::into).into(), None)
+    );
+    assert_eq!(describe::sentence(&session).map(|row| row.text).as_deref(), Some(&wanted[8][3..]));
+    let why: Vec<_> = describe::why(session.timeline(), session.timeline().event_count() - 2)
+        .iter()
+        .map(|it| it.time.0)
+        .collect();
     assert_eq!(why, [40, 31, 21, 11, 10, 0]);
     let summary = summary(&session).expect("it plays one");
     assert_eq!(summary.text, "A test of a program, with 3 nodes and 4 messages.");
@@ -80,9 +87,9 @@ fn it_opens_at_its_first_finding_with_its_own_names_and_causes() {
 #[test]
 fn the_graph_has_the_last_line_of_a_log_and_keeps_the_client_in_a_partition() {
     let (session, size) = (partitioned(), Point::new(900.0, 520.0));
-    let table = session.figure_table(Figures::ALL);
+    let table = describe::figure_table(&session, &DisplayState::default(), Figures::ALL);
     assert!(table.iter().any(|row| row[0] == "c" && row[1].contains("hello")), "{table:?}");
-    let picture = session.picture(size);
+    let picture = describe::picture(&session, size);
     for subject in [Subject::Partition, Subject::Node(NodeId(3))] {
         assert!(picture.marks.iter().any(|mark| mark.subject == subject), "{subject:?}");
     }
@@ -96,7 +103,7 @@ fn a_name_that_is_too_long_is_shortened_in_a_box_and_in_a_disc() {
         let names: Vec<_> = (10..10 + count).map(|n| format!("recommendationworker{n}")).collect();
         let nodes: Vec<_> = names.iter().map(|name| (name.as_str(), "server")).collect();
         let session = opened(&nodes, vec![act(40, "log", 0)], Value::Null);
-        let picture = session.picture(Point::new(760.0, 520.0));
+        let picture = describe::picture(&session, Point::new(760.0, 520.0));
         let mut shapes = picture.marks.iter().flat_map(|mark| &mark.shapes);
         assert!(shapes.any(|it| matches!(it, Shape::Text(_, text, ..) if text.starts_with(start))));
     }
@@ -105,9 +112,13 @@ fn a_name_that_is_too_long_is_shortened_in_a_box_and_in_a_disc() {
 #[test]
 fn a_line_of_a_log_has_a_sequence_diagram_of_its_causes() {
     let session = partitioned();
-    let explanation = why::explanation_of(&session, Some(session.event_count() - 2));
+    let explanation = why::explanation_of(
+        &session,
+        &DisplayState::default(),
+        Some(session.timeline().event_count() - 2),
+    );
     let diagram = why::sequence_diagram(&session, &explanation, Point::new(700.0, 300.0));
-    let name = |node: &NodeId| session.node_names()[node.index()].clone();
+    let name = |node: &NodeId| describe::node_names(session.timeline())[node.index()].clone();
     let arrows = diagram.messages.iter().map(|(from, to, _)| [from, to].map(name).join(">"));
     assert_eq!(arrows.collect::<Vec<_>>(), ["c1>a", "a>b", "a>c"]);
 }
@@ -116,13 +127,17 @@ fn a_line_of_a_log_has_a_sequence_diagram_of_its_causes() {
 fn it_steps_back_and_ends_but_neither_branches_nor_fits_into_a_link() {
     let mut session = partitioned();
     session.apply(Command::StepBack).expect("there is a step");
-    assert_eq!(session.sentence().map(|row| row.text).as_deref(), Some("c logs: hello"));
+    assert_eq!(describe::sentence(&session).map(|row| row.text).as_deref(), Some("c logs: hello"));
     let refusal = session.apply(Command::Intervene(Input::Crash { node: NodeId(0) }));
     assert!(refusal.is_err_and(|it| it.to_string().contains("cannot branch")));
     session.apply(Command::RunTo(Time(1_000))).expect("it can be played");
     while session.work(100_000) {}
-    assert!(session.ended() && told(&session).ends_with(&["60 c1 receives “late” from c.".into()]));
-    let error = crate::link::decode(&session.fragment()).expect_err("it lacks the recording");
+    assert!(
+        session.story().run_has_ended()
+            && told(&session).ends_with(&["60 c1 receives “late” from c.".into()])
+    );
+    let error = crate::link::decode(&saved::fragment(session.timeline()))
+        .expect_err("it lacks the recording");
     assert!(error.to_string().contains("cannot carry a recording"), "{error}");
 }
 
@@ -207,7 +222,7 @@ fn more_faults_than_a_scenario_may_have_lose_no_message() {
     };
     let session = opened(&NODES, (0..6_000).flat_map(round).collect(), Value::Null);
     assert!(summary(&session).is_some_and(|it| it.remarks[0].contains("too many faults")));
-    let panel = session.node_panel(NodeId(1)).expect("it is there");
+    let panel = describe::node_panel(session.timeline(), NodeId(1)).expect("it is there");
     assert!(
         panel
             .fields
@@ -221,10 +236,10 @@ fn the_most_nodes_with_any_names_are_drawn() {
     let long = "ü".repeat(90);
     let nodes: Vec<_> = (0..256).map(|it| (["", "a\nb", &long][it % 3], "server")).collect();
     let session = opened(&nodes, vec![send(1, [0, 255], "x", Some(2))], Value::Null);
-    let mut names = session.node_names();
+    let mut names = describe::node_names(session.timeline());
     names.sort();
     names.dedup();
-    assert_eq!((names.len(), session.scene().nodes.len()), (256, 256));
+    assert_eq!((names.len(), describe::scene(session.timeline()).nodes.len()), (256, 256));
 }
 
 #[test]
@@ -252,15 +267,16 @@ fn any_sound_recording_plays_to_its_end_and_back() {
         let mut session = opened(&NODES, events, invalid("not-linearizable", found_us, "a"));
         session.apply(Command::RunTo(Time(TIME_US_MAX))).expect("it can be played");
         while session.work(100_000) {}
-        assert!(session.ended(), "{seed}");
+        assert!(session.story().run_has_ended(), "{seed}");
         let all = told(&session);
-        while session.event_count() > 0 {
-            let before = session.event_count();
+        while session.timeline().event_count() > 0 {
+            let before = session.timeline().event_count();
             assert!(
-                !session.why(before - 1).is_empty() && client_operations(&session, 9).is_some()
+                !describe::why(session.timeline(), before - 1).is_empty()
+                    && client_operations(&session, 9).is_some()
             );
             session.apply(Command::StepBack).expect("there is a step");
-            assert!(session.event_count() < before, "{seed}");
+            assert!(session.timeline().event_count() < before, "{seed}");
         }
         session.apply(Command::End).expect("it was played");
         assert_eq!(told(&session), all, "{seed}");

@@ -31,7 +31,9 @@ impl Achievements {
     /// What the reader of a session has achieved so far.
     #[must_use]
     pub fn of(session: &Session) -> Self {
-        Self::new(session.opened_scenario(), session.reading(), &|it| session.right_answer(it))
+        Self::new(session.timeline().opened_scenario(), session.story().reading(), &|it| {
+            session.story().right_answer(it)
+        })
     }
 
     pub(super) fn new(

@@ -125,10 +125,10 @@ impl Achievements {
 }
 
 /// What the reader has done in the story; `None` if the scenario has none. Call it when
-/// [`Session::results_revision`] has changed.
+/// [`crate::Story::results_revision`] has changed.
 #[must_use]
 pub fn of_session(session: &Session) -> Option<StoryResult> {
-    Achievements::of(session).result(session.opened_scenario())
+    Achievements::of(session).result(session.timeline().opened_scenario())
 }
 
 /// As [`of_session`].

@@ -207,7 +207,7 @@ pub(crate) fn is_fault<R>(input: &Input<R>) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use crate::{Command, MarkLevel, Session, library_scenario};
+    use crate::{Command, MarkLevel, Session, describe, library_scenario};
     use faultline_kernel::Time;
 
     /// The answer for an event after three seconds of a scenario.
@@ -217,13 +217,14 @@ mod tests {
         session.apply(Command::RunTo(Time(3_000_000))).expect("it can be played");
         while session.work(100_000) {}
         let event = of(&session).expect("it happens");
-        session.why(event).into_iter().map(|row| row.text).collect()
+        describe::why(session.timeline(), event).into_iter().map(|row| row.text).collect()
     }
 
     #[test]
     fn a_leader_is_explained_by_all_votes() {
         let leads = |session: &Session| {
-            let events = session.events(0..session.event_count()).into_iter();
+            let events = describe::events(session.timeline(), 0..session.timeline().event_count())
+                .into_iter();
             events.rev().find(|row| row.mark == Some(MarkLevel::Leadership)).map(|row| row.event)
         };
         let expected = [
@@ -236,14 +237,14 @@ mod tests {
 
     #[test]
     fn repeated_heartbeats_are_one_cause() {
-        let last = |session: &Session| session.sentence().map(|row| row.event);
+        let last = |session: &Session| describe::sentence(session).map(|row| row.event);
         let rows = why("first-leader", last);
         let timer = rows.iter().filter(|text| text.ends_with("heartbeat timer runs out."));
         assert!(timer.count() == 1 && rows.len() > 6, "{rows:?}");
     }
 
     fn first_violation(session: &Session) -> Option<u32> {
-        session.properties().into_iter().find_map(|row| Some(row.broken?.event))
+        describe::properties(session.timeline()).into_iter().find_map(|row| Some(row.broken?.event))
     }
 
     #[test]

@@ -178,14 +178,14 @@ pub(crate) fn message(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{Command, MessageState, Session, Time, library_scenario};
+    use crate::{Command, MessageState, Session, Time, describe, library_scenario};
 
     #[test]
     fn a_message_that_is_held_back_can_be_duplicated_once() {
         let scenario = library_scenario("raft", "first-leader").expect("the scenario exists");
         let mut session = Session::open(scenario).expect("the scenario is valid");
         let held = |session: &Session| -> Vec<MessageId> {
-            let messages = session.scene().messages.into_iter();
+            let messages = describe::scene(session.timeline()).messages.into_iter();
             messages.filter(|it| it.fate == MessageState::Held).map(|it| it.name).collect()
         };
         let apply = |session: &mut Session, input: Input| {
@@ -194,17 +194,23 @@ mod tests {
         };
         apply(&mut session, Input::Hold { on: true });
         while held(&session).is_empty() {
-            session.apply(Command::RunTo(Time(session.moment().time.0 + 10_000))).expect("valid");
+            session
+                .apply(Command::RunTo(Time(session.timeline().moment().time.0 + 10_000)))
+                .expect("valid");
             while session.work(100_000) {}
         }
         let message = held(&session)[0];
         let duplicate = |session: &Session| {
-            let panel = session.message_panel(&message).expect("the message is in flight");
+            let panel = describe::message_panel(session.timeline(), &message)
+                .expect("the message is in flight");
             panel.actions.into_iter().find(|it| matches!(it.input, Input::Duplicate { .. }))
         };
         let action = duplicate(&session).expect("it can be duplicated");
         apply(&mut session, action.input);
-        assert!(session.scene().messages.iter().any(|it| it.name.copy), "there is a copy");
+        assert!(
+            describe::scene(session.timeline()).messages.iter().any(|it| it.name.copy),
+            "there is a copy"
+        );
         assert!(duplicate(&session).is_none(), "a second copy is not possible");
     }
 
@@ -213,20 +219,27 @@ mod tests {
         let scenario = library_scenario("raft", "first-leader").expect("it is there");
         let mut session = Session::open(scenario).expect("it opens");
         let leads = |session: &Session| {
-            session.scene().nodes.iter().find(|node| node.role.id == "leader").map(|node| node.id)
+            describe::scene(session.timeline())
+                .nodes
+                .iter()
+                .find(|node| node.role.id == "leader")
+                .map(|node| node.id)
         };
         while leads(&session).is_none() {
             session.apply(Command::NextMark).expect("there is one");
             while session.work(100_000) {}
         }
         let leader = leads(&session).expect("there is a leader");
-        let panel = session.node_panel(leader).expect("the node is there");
+        let panel = describe::node_panel(session.timeline(), leader).expect("the node is there");
         let fires = |action: &&Action| action.input.fires_timer();
         let fire = panel.actions.iter().find(fires).expect("its heartbeat timer is set");
         assert_eq!(fire.label, "Time out: heartbeat");
-        let sent = session.scene().messages.len();
+        let sent = describe::scene(session.timeline()).messages.len();
         session.apply(Command::Intervene(fire.input.clone())).expect("it is set");
         session.apply(Command::StepForward).expect("it runs out");
-        assert!(session.scene().messages.len() > sent, "the leader sends heartbeats");
+        assert!(
+            describe::scene(session.timeline()).messages.len() > sent,
+            "the leader sends heartbeats"
+        );
     }
 }

@@ -273,9 +273,9 @@ fn share(part: u64, whole: u64) -> f32 {
 
 #[cfg(test)]
 mod tests {
-    use crate::Session;
     use crate::base::scene::LinkKind;
     use crate::sources::library;
+    use crate::{Session, describe};
     use faultline_kernel::{NodeId, Time};
 
     #[test]
@@ -287,7 +287,7 @@ mod tests {
             let mut session =
                 Session::open(scenario.clone()).expect("a scenario of the library opens");
             while session.work(10_000) {}
-            let scene = session.scene();
+            let scene = describe::scene(session.timeline());
             let count = scene.nodes.len();
             let ids = || (0..).map(NodeId).take(count);
             let strong =

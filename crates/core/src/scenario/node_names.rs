@@ -161,7 +161,7 @@ impl Past for NoPast {
 #[cfg(test)]
 mod tests {
     use crate::export::log_export;
-    use crate::{Command, HeadlessRun, NodeId, Scenario, Session, Time};
+    use crate::{Command, HeadlessRun, NodeId, Scenario, Session, Time, describe};
     use serde_json::json;
 
     #[test]
@@ -171,7 +171,10 @@ mod tests {
             "names": { "n3": "Proposer A" },
         }));
         let session = scenario.and_then(Session::open).expect("it is sound");
-        assert_eq!(session.node_names()[..3], ["Proposer A", "Proposer B", "Proposer A (n3)"]);
+        assert_eq!(
+            describe::node_names(session.timeline())[..3],
+            ["Proposer A", "Proposer B", "Proposer A (n3)"]
+        );
     }
 
     #[test]
@@ -193,8 +196,16 @@ mod tests {
         assert!(!told.contains("n3") && !told.contains("Acceptor 1"), "{told}");
         let mut session = Session::open(scenario).expect("it is sound");
         session.apply(Command::RunTo(Time(100_000))).expect("it can be played");
-        assert_eq!(session.node_names()[1..4], ["Proposer B", "Oslo", "Acceptor 2"]);
-        assert!(session.node_panel(NodeId(2)).expect("it is there").title.starts_with("Oslo"));
+        assert_eq!(
+            describe::node_names(session.timeline())[1..4],
+            ["Proposer B", "Oslo", "Acceptor 2"]
+        );
+        assert!(
+            describe::node_panel(session.timeline(), NodeId(2))
+                .expect("it is there")
+                .title
+                .starts_with("Oslo")
+        );
         assert!(
             log_export::csv(&session).contains(",95000,n3,,\"Oslo crashes"),
             "{}",

@@ -98,7 +98,7 @@ impl FoundRun {
 /// Whether a session has the settings of a scenario, whatever its seed and its interventions are.
 #[must_use]
 pub fn has_settings_of(session: &Session, other: &Scenario) -> bool {
-    let own = session.opened_scenario();
+    let own = session.timeline().opened_scenario();
     (&own.protocol, &own.config, &own.network, own.workload, &own.disks)
         == (&other.protocol, &other.config, &other.network, other.workload, &other.disks)
 }

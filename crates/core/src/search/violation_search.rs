@@ -67,7 +67,10 @@ impl ViolationSearch {
     /// Begins to search with the settings of the session.
     #[must_use]
     pub fn begin(session: &Session) -> Self {
-        Self::with_settings(settings::scenario_of_branch(session), session.protocol_entry())
+        Self::with_settings(
+            settings::scenario_of_branch(session),
+            session.timeline().protocol_entry(),
+        )
     }
 
     pub(super) fn with_settings(mut settings: Scenario, protocol: &ProtocolEntry) -> Self {

@@ -1,13 +1,9 @@
-//! Executes commands, or lets them wait for the replay that they need.
+//! Executes commands and long tasks. A command may have to wait for the replay that it needs.
 
-use crate::Error;
-use crate::catalogue::words;
-use crate::session::command::Command;
-use crate::session::long_tasks::PlaybackTask;
+use crate::session::timeline::Timeline;
+use crate::session::timeline::long_tasks::{LongTask, MarkSearch};
 use crate::session::{Session, TICK_EVENTS};
-
-/// How many commands may wait for the replay that they need.
-const WAITING_COMMANDS_MAX: usize = 64;
+use crate::{Command, Error};
 
 impl Session {
     /// Executes a command. If it needs a long replay first, [`Session::work`] does that in slices,
@@ -18,115 +14,167 @@ impl Session {
     /// # Errors
     /// Why the command is impossible. Nothing has changed then.
     pub fn apply(&mut self, command: Command) -> Result<(), Error> {
-        if self.is_prerecorded()
-            && matches!(command, Command::Intervene(_) | Command::InterveneAll(_))
-        {
-            return Err(Error::new(words::word(&[self.protocol(), "cannot-branch"])));
-        }
-        let waiting =
-            self.tasks.iter().filter(|task| matches!(task, PlaybackTask::Execute(_))).count();
-        if waiting >= WAITING_COMMANDS_MAX {
-            return Err(Error::new(words::plain("lab-much-waits")));
-        }
-        if waiting > 0 || (command.cancels_navigation() && self.is_replaying_acts()) {
-            self.tasks.push_back(PlaybackTask::Execute(command));
+        if self.timeline.must_wait(&command)? {
+            self.timeline.add_task(LongTask::Execute(command));
             return Ok(());
         }
-        let before = (self.tasks.clone(), self.notice.take(), self.opening);
-        if command.cancels_navigation() {
-            self.cancel_navigation();
+        let interrupted = self.timeline.interrupt_for(&command);
+        let has_read = is_of_a_reader(&self.timeline, &command) || interrupted.had_notice();
+        self.playback.begin_command(&command);
+        if let Err(error) = self.execute(command) {
+            self.timeline.resume(interrupted);
+            return Err(error);
         }
-        let has_read = self.is_of_a_reader(&command) || before.1.is_some();
-        if !matches!(command, Command::Play | Command::Pause | Command::Tempo(_)) {
-            self.playback_clock.begin_anew();
+        self.revision += 1;
+        if has_read {
+            self.timeline.dismiss_warning();
         }
-        if matches!(command, Command::Intervene(faultline_sim::Input::Request { .. })) {
-            self.playback_clock.wait_for_docking();
-        }
-        let outcome = self.execute(command);
-        match outcome {
-            Ok(()) => {
+        Ok(())
+    }
+
+    /// Continues the long tasks for about `budget` events. Returns whether there are more.
+    pub fn work(&mut self, budget: u32) -> bool {
+        self.timeline.stop_opening_for_command();
+        let (mut left, had_tasks) = (budget, self.timeline.pending());
+        while left > 0 {
+            let Some(task) = self.timeline.take_task() else {
+                break;
+            };
+            let (used, finished) = self.run_task(task.clone(), left);
+            left = left.saturating_sub(used.max(1));
+            if finished {
                 self.revision += 1;
-                self.difference.take_if(|_| has_read);
+            } else {
+                self.timeline.put_task_back(task);
             }
-            Err(_) => (self.tasks, self.notice, self.opening) = before,
         }
-        outcome
+        self.timeline.approach_destination();
+        if had_tasks && !self.timeline.pending() {
+            self.mark_exercise();
+        }
+        self.timeline.pending()
     }
 
-    /// Whether a command is one that no page gives by itself when it opens a scenario.
-    fn is_of_a_reader(&self, command: &Command) -> bool {
-        match command {
-            Command::Continue => {
-                self.scenario.steps.first().is_some_and(|first| first.at_us <= self.cursor.time)
-            }
-            Command::StepForward | Command::Intervene(_) | Command::Answer(_) => true,
-            _ => false,
-        }
+    /// The limit on a script's work also bounds this.
+    pub(super) fn catch_up(&mut self) {
+        while self.work(TICK_EVENTS) {}
     }
 
-    pub(super) fn execute(&mut self, command: Command) -> Result<(), Error> {
-        if !self.prepare(&command, TICK_EVENTS) {
-            self.tasks.push_back(PlaybackTask::Execute(command));
+    fn execute(&mut self, command: Command) -> Result<(), Error> {
+        let is_in_story = self.story().is_followed();
+        if !self.timeline.prepare(&command, is_in_story, TICK_EVENTS) {
+            self.timeline.add_task(LongTask::Execute(command));
             return Ok(());
         }
-        self.story.gestures_made.clear();
+        self.reader.forget_gestures();
         if matches!(command, Command::Intervene(_) | Command::InterveneAll(_)) {
-            self.note_solved_task();
+            self.reader.note_solved_task(&self.timeline, self.playback.playing());
         }
         match command {
-            Command::Play if !self.pending() && self.waits_for_move() => {}
-            Command::Play => self.play(),
-            Command::Pause => self.playing = false,
+            Command::Play if !self.timeline.pending() && self.story().waits_for_move() => {}
+            Command::Play => self.play(false),
+            Command::Pause => self.playback.pause(),
             Command::StepForward => self.step_forward(),
             Command::StepBack => self.step_back(),
             Command::NextMark => self.next_mark(),
             Command::RunUntil(condition) => self.run_until(condition),
             Command::PreviousMark => self.previous_mark(),
-            Command::Start => self.go_to_start(),
-            Command::End => self.go_paused(self.end()),
-            Command::SeekTime(time) => self.go(self.moment_at(time)),
+            Command::Start => self.go_paused(self.timeline.start()),
+            Command::End => self.go_paused(self.timeline.end()),
+            Command::SeekTime(time) => self.timeline.go(self.timeline.moment_at(time)),
             Command::RunTo(time) => self.run_to(time),
             Command::Seek(moment) => self.go_paused(moment),
-            Command::Tempo(tempo) => self.set_tempo(tempo),
-            Command::Intervene(input) => {
-                let runs_out = input.fires_timer() && !self.has_timed_gestures();
-                let inputs = [input];
-                self.begin_move(&inputs);
-                self.act(&inputs)?;
-                if runs_out && !self.playing && !self.is_step_by_step() {
-                    // What the node does then is the next event.
-                    self.step_forward();
-                }
-            }
+            Command::Tempo(tempo) => self.playback.set_tempo(tempo),
+            Command::Intervene(input) => self.intervene(input)?,
             Command::InterveneAll(inputs) => {
-                if self.is_step_by_step() {
+                if self.timeline.is_step_by_step() {
                     self.begin_move(&inputs);
                 }
                 self.act(&inputs)?;
             }
             Command::Undo
-                if self.before_slider.is_some() && self.moves_of_solved_task().is_none() =>
+                if self.before_slider.is_some()
+                    && self.story().moves_of_solved_task().is_none() =>
             {
                 self.discard_attempt();
             }
             Command::Undo => self.undo()?,
             Command::Redo => self.redo()?,
-            Command::Branch(id) => self.go_to_branch(id)?,
-            Command::Continue => self.continue_story(),
+            Command::Branch(id) => self.timeline.go_to_branch(id)?,
+            Command::Continue => self.play(true),
             Command::PreviousStep => self.previous_step(),
             Command::GoToStep(place) => self.go_to_step(place),
             Command::ReadAgain => {
-                self.story.forget_replies();
+                self.reader.progress_mut().forget_replies();
                 self.go_to_step(0);
             }
             Command::Answer(place) => self.answer(place),
             Command::ReturnToStory => self.return_to_story(),
         }
-        if !self.pending() {
-            self.story.ask_skipped_from(self.cursor.time);
+        if !self.timeline.pending() {
+            self.reader.progress_mut().ask_skipped_from(self.timeline.now());
             self.mark_exercise();
         }
         Ok(())
+    }
+
+    /// Runs a task. Returns how many events it took, and whether it is done. A replay from a
+    /// snapshot counts as the whole budget, so that a call of `work` begins only one.
+    fn run_task(&mut self, task: LongTask, budget: u32) -> (u32, bool) {
+        match task {
+            LongTask::Record(id, far) => {
+                let time_limit = self.story().time_limit();
+                self.timeline.record(id, far, time_limit, budget)
+            }
+            LongTask::Fork(place) => (budget, self.timeline.fork(place, budget)),
+            LongTask::Show(id, moment) => {
+                self.timeline.arrive(id, moment);
+                (budget, true)
+            }
+            LongTask::SeekView => (budget, self.timeline.continue_seek(budget)),
+            LongTask::FindMark(until) => {
+                let (used, search) = self.timeline.find_mark(until, budget);
+                if search == MarkSearch::Found {
+                    self.settle_on_step();
+                }
+                (used, search != MarkSearch::Unfinished)
+            }
+            LongTask::FindCondition(condition, until) => {
+                self.find_condition(&condition, until, budget)
+            }
+            LongTask::Arrive => {
+                self.arrive_at_stop();
+                (1, true)
+            }
+            LongTask::Execute(command) => (budget, self.execute_when_ready(command, budget)),
+        }
+    }
+
+    /// Returns whether the command is done or has failed.
+    fn execute_when_ready(&mut self, command: Command, budget: u32) -> bool {
+        let is_in_story = self.story().is_followed();
+        if !self.timeline.prepare(&command, is_in_story, budget) {
+            return false;
+        }
+        if command.cancels_navigation() {
+            self.timeline.cancel_navigation();
+        }
+        if let Err(error) = self.execute(command) {
+            self.timeline.notify(error.to_string());
+        }
+        true
+    }
+}
+
+/// Whether a command is one that no page gives by itself when it opens a scenario.
+fn is_of_a_reader(timeline: &Timeline, command: &Command) -> bool {
+    match command {
+        Command::Continue => timeline
+            .opened_scenario()
+            .steps
+            .first()
+            .is_some_and(|first| first.at_us <= timeline.now()),
+        Command::StepForward | Command::Intervene(_) | Command::Answer(_) => true,
+        _ => false,
     }
 }

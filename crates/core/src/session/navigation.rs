@@ -1,70 +1,71 @@
-//! Navigation in what was played: between branches, steps and marks.
+//! Moves along the timeline, as far as the story allows.
 
-use crate::Error;
-use crate::base::panels_and_rows::TimelineMark;
-use crate::catalogue::words;
+use crate::base::scene::Moment;
 use crate::session::Session;
-use faultline_kernel::{Span, Time};
-
-/// How long before a step of the story the event may be that it speaks of.
-pub(super) const STEP_AFTER_EVENT_MAX: Span = Span::millis(10);
+use crate::session::story::STEP_AFTER_EVENT_MAX;
+use faultline_kernel::Time;
 
 impl Session {
-    /// After a jump to an event: if the next step of the story speaks of it, goes on to the moment
-    /// of that step, so that words and picture belong together. Nothing happens in between.
-    pub(super) fn settle_on_step(&mut self) {
-        let now = self.cursor.time;
-        let next = self.story.steps.iter().map(|step| step.at_us).find(|time| *time > now);
-        let Some(next) = next.filter(|_| self.follows_story()) else { return };
-        let is_near = next.since(now) <= STEP_AFTER_EVENT_MAX;
-        if is_near && self.next_event_at().is_none_or(|event| event > next) {
-            self.advance_to(next);
-        }
+    /// Goes to a later time, and plays on if it was not played yet.
+    pub(crate) fn advance_to(&mut self, time: Time) {
+        let before = self.timeline.event_count();
+        self.timeline.advance_to(time);
+        self.revision += u64::from(self.timeline.event_count() != before);
     }
 
-    /// Shows another branch, at the same time or at its end if it is shorter.
-    pub(super) fn go_to_branch(&mut self, id: u32) -> Result<(), Error> {
-        let place = self.branch_index(id);
-        self.current = place.ok_or_else(|| Error::new(words::plain("lab-no-such-branch")))?;
-        let time = self.cursor.time.min(self.end().time);
-        self.go(self.moment_at(time));
-        Ok(())
+    pub(super) fn go_paused(&mut self, moment: Moment) {
+        self.playback.pause();
+        self.timeline.go(moment);
+    }
+
+    /// Goes to a time. What was not played yet is played first, in slices.
+    pub(super) fn run_to(&mut self, time: Time) {
+        self.reader.progress_mut().skip_until(time);
+        let time_limit = self.story().time_limit();
+        self.timeline.run_to(time, time_limit);
     }
 
     pub(super) fn step_forward(&mut self) {
-        self.playing = false;
-        if self.at_end() {
-            let time_limit = self.time_limit();
-            if self.is_full() {
-                self.notify_full();
-            } else {
-                self.branch_run_mut().step(time_limit);
-            }
-        }
-        let next = self.cursor.events;
-        if next < self.branch_run().play.head_events() {
-            let events = self.branch_run().play.run.log().step_end(next);
-            self.go(self.branch_run().moment_after(events));
+        let time_limit = self.story().time_limit();
+        self.playback.pause();
+        if self.timeline.step_forward(time_limit) {
             self.settle_on_step();
         }
     }
 
     pub(super) fn step_back(&mut self) {
-        self.playing = false;
-        let Some(last) = self.cursor.events.checked_sub(1) else {
-            return;
-        };
-        let events = self.branch_run().play.run.log().step_begin(last);
-        self.go(self.branch_run().moment_after(events));
-        self.settle_on_step();
+        self.playback.pause();
+        if self.timeline.step_back() {
+            self.settle_on_step();
+        }
+    }
+
+    pub(super) fn next_mark(&mut self) {
+        self.playback.pause();
+        if self.timeline.go_to_next_mark() {
+            return self.settle_on_step();
+        }
+        self.timeline.go(self.timeline.end());
+        let time_limit = self.story().time_limit();
+        self.timeline.search_mark(time_limit);
     }
 
     pub(super) fn previous_mark(&mut self) {
-        self.playing = false;
-        let events = self.cursor.events;
-        let before = |(_, mark): &&(u32, TimelineMark)| mark.moment.events < events;
-        let mark = self.branch_run().marks().iter().rfind(before).map(|(_, mark)| mark.moment);
-        self.go(mark.unwrap_or_else(|| self.moment_at(Time::ZERO)));
+        self.playback.pause();
+        self.timeline.go_to_previous_mark();
         self.settle_on_step();
+    }
+
+    /// After a jump to an event: if the next step of the story speaks of it, goes on to the moment
+    /// of that step, so that words and picture belong together. Nothing happens in between.
+    pub(super) fn settle_on_step(&mut self) {
+        let now = self.timeline.now();
+        let next =
+            self.reader.progress().steps.iter().map(|step| step.at_us).find(|time| *time > now);
+        let Some(next) = next.filter(|_| self.story().is_followed()) else { return };
+        let is_near = next.since(now) <= STEP_AFTER_EVENT_MAX;
+        if is_near && self.timeline.next_event_at().is_none_or(|event| event > next) {
+            self.advance_to(next);
+        }
     }
 }

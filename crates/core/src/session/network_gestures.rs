@@ -10,7 +10,7 @@ use faultline_sim::{Input, ScheduledInput};
 /// were cut one by one, so these are cut again.
 #[must_use]
 pub fn end_partition(session: &Session) -> Vec<crate::Input> {
-    let mut inputs = cutting(session.branch_run().play.network().cuts());
+    let mut inputs = cutting(session.timeline().branch_run().play.network().cuts());
     inputs.insert(0, Input::Heal);
     inputs
 }
@@ -71,25 +71,4 @@ pub(crate) fn links<R>(input: &Input<R>) -> impl Iterator<Item = (NodeId, NodeId
         _ => [None; 2],
     };
     links.into_iter().flatten()
-}
-
-impl Session {
-    /// The index of the first input of each move that the reader has made on this branch.
-    pub(super) fn readers_moves(&self) -> Vec<usize> {
-        let run = &self.branch_run().play.run;
-        let done = &run.inputs()[..run.view().inputs_done()];
-        // If every gesture takes time, links that are cut at once are one stroke.
-        let has_timed_gestures = self.has_timed_gestures();
-        let (mut moves, mut stroke_at) = (Vec::new(), None);
-        for (index, (scheduled, is_kept)) in done.iter().zip(kept_cuts(done)).enumerate() {
-            if scheduled.after.is_none() || is_kept {
-                continue;
-            }
-            let is_stroke = has_timed_gestures && matches!(scheduled.input, Input::CutLink { .. });
-            if !is_stroke || stroke_at.replace(scheduled.at) != Some(scheduled.at) {
-                moves.push(index);
-            }
-        }
-        moves
-    }
 }

@@ -48,7 +48,7 @@ impl SwarmSession {
         Telling::new(&self.story, story, now, self.playing, None)
     }
 
-    /// As [`crate::Session::results_revision`].
+    /// As [`crate::Story::results_revision`].
     #[must_use]
     pub fn results_revision(&self) -> u32 {
         self.reading().revision()

@@ -82,7 +82,7 @@ pub struct AppliedLine {
 /// Whether the protocol has pseudocode.
 #[must_use]
 pub fn has_algorithm(session: &Session) -> bool {
-    pseudocode::position(session.protocol()).is_some()
+    pseudocode::position(session.timeline().protocol()).is_some()
 }
 
 /// The protocol's pseudocode, with the line that the main event of an explanation has applied.
@@ -97,7 +97,7 @@ pub fn algorithm_of(session: &Session, explanation: &Explanation) -> Option<Algo
     let mut of_core = events.iter().copied().take_while(|event| !is_extension(*event));
     let applied = of_core.find_map(|event| applied_line(&past, &code.lines, event));
     Some(Algorithm {
-        lines: algorithm_lines(session.opened_scenario()),
+        lines: algorithm_lines(session.timeline().opened_scenario()),
         is_extension: applied.is_none() && events.into_iter().any(is_extension),
         applied,
         also_applied: Vec::new(),

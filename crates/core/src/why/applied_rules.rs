@@ -63,7 +63,7 @@ pub(crate) fn applied_rules(
     Some(Algorithm {
         applied: Some(applied.next()?),
         also_applied: applied.collect(),
-        lines: algorithm_lines(session.opened_scenario()),
+        lines: algorithm_lines(session.timeline().opened_scenario()),
         is_extension: false,
     })
 }

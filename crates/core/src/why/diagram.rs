@@ -2,6 +2,7 @@
 
 use super::past_of;
 use super::selection::{Message, SEQUENCE_MESSAGES_MAX, Selection};
+use crate::describe;
 use crate::picture::sequence::faults::{self, Fault};
 use crate::picture::sequence::past::Past;
 use crate::picture::sequence::texts::say;
@@ -37,6 +38,7 @@ pub fn sequence_diagram(
     explanation: &Explanation,
     size: Point,
 ) -> SequenceDiagram {
+    let timeline = session.timeline();
     let past = past_of(session, explanation);
     let mut chosen = Selection::of(&past, explanation);
     // In this order, one replay finds the contents of all messages.
@@ -46,16 +48,16 @@ pub fn sequence_diagram(
         return SequenceDiagram::default();
     };
     let mut nodes = chosen.nodes();
-    if nodes.is_empty() && session.nodes() <= IDLE_LANES_MAX {
-        nodes = (0..).take(session.nodes()).map(|node| (NodeId(node), first)).collect();
-        let absent = session.absent_nodes();
+    if nodes.is_empty() && timeline.nodes() <= IDLE_LANES_MAX {
+        nodes = (0..).take(timeline.nodes()).map(|node| (NodeId(node), first)).collect();
+        let absent = timeline.absent_nodes();
         nodes.retain(|(node, _)| !absent.contains(node));
     }
     let ids: Vec<NodeId> = nodes.iter().map(|(node, _)| *node).collect();
     let faults = faults::during(&past, &ids, first..=last);
     let lanes = lane_order(&past, &chosen, nodes, &faults);
 
-    let lane = |node: &NodeId| Lane { node: Some(*node), name: session.names().of(*node) };
+    let lane = |node: &NodeId| Lane { node: Some(*node), name: timeline.names().of(*node) };
     let mut sequence = Sequence {
         lanes: lanes.iter().map(lane).collect(),
         latency: mean_latency(past.play.network()),
@@ -122,7 +124,8 @@ fn add_tag(
     let (colour, look) = match (record.kind(), election) {
         (EventKind::Broken, _) => (Colour::Violation, TagLook::Remark),
         (_, Some(note)) => {
-            let (scene, scenario) = (session.scene(), session.opened_scenario());
+            let (scene, scenario) =
+                (describe::scene(session.timeline()), session.timeline().opened_scenario());
             (picture::leader_colours(past.play, &scene, scenario, &[note])[0], TagLook::Leader)
         }
         _ if is_main => (Colour::Pointer, TagLook::Remark),
@@ -149,8 +152,8 @@ fn arrows(
     let sends: Vec<u32> = chosen.messages.iter().map(|message| message.send).collect();
     let words = picture::message_words(
         past.play,
-        &session.scene(),
-        picture::Direction::new(session.opened_scenario()),
+        &describe::scene(session.timeline()),
+        picture::Direction::new(session.timeline().opened_scenario()),
         &sends,
     );
     let carries_value = |message: &Message| {

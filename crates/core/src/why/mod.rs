@@ -20,20 +20,28 @@ pub use rewording::with_wording;
 use crate::picture::Explanation;
 use crate::picture::sequence::past::Past;
 use crate::session::Session;
+use crate::{DisplayState, describe};
 
 /// The run up to the session's moment, or up to the explained events if those are later.
 fn past_of<'a>(session: &'a Session, explanation: &Explanation) -> Past<'a> {
-    let play = &session.branch_run().play;
+    let play = &session.timeline().branch_run().play;
     let log = play.run.log();
     let events = explanation.events.iter().filter(|event| **event < log.len());
-    Past::of(play, events.map(|it| log.step_end(*it)).fold(session.event_count(), u32::max))
+    Past::of(
+        play,
+        events.map(|it| log.step_end(*it)).fold(session.timeline().event_count(), u32::max),
+    )
 }
 
 /// What *Why?* explains: this event, or without one the current explanation. If that reports no
 /// event, it gets the latest one that concerns its nodes.
 #[must_use]
-pub fn explanation_of(session: &Session, event: Option<u32>) -> Explanation {
-    let mut current = session.explanation().unwrap_or_default();
+pub fn explanation_of(
+    session: &Session,
+    display: &DisplayState,
+    event: Option<u32>,
+) -> Explanation {
+    let mut current = describe::explanation(session, display).unwrap_or_default();
     match event {
         Some(event) if current.events.first() == Some(&event) => {}
         Some(event) => current = Explanation::new(Vec::new(), vec![event]),
@@ -48,8 +56,8 @@ pub fn explanation_of(session: &Session, event: Option<u32>) -> Explanation {
 /// Routine traffic counts only for a reader who steps through it.
 fn latest_event_about(session: &Session, explanation: &Explanation) -> Option<u32> {
     let past = past_of(session, explanation);
-    let is_stepping = !session.playing() && explanation.nodes.is_empty();
-    let latest = session.sentence().filter(|row| {
+    let is_stepping = !session.playback().playing() && explanation.nodes.is_empty();
+    let latest = describe::sentence(session).filter(|row| {
         let is_concerned = explanation.nodes.is_empty()
             || row.node.is_none_or(|node| explanation.nodes.contains(&node));
         is_concerned && (is_stepping || !past.is_routine(row.event))

@@ -55,8 +55,10 @@ pub(crate) fn rule(session: &Session, run: &Run, delivery: u32) -> Option<String
     let (about, record) = (run.head().about(), run.log().get(delivery)?);
     let kind = about.messages.get(usize::from(record.subkind()))?.id;
     let receiver = pseudocode::of(about.id)?.receiver(kind)?;
-    let (knobs, config) =
-        (session.branch_run().play.protocol.knobs, &session.opened_scenario().config);
+    let (knobs, config) = (
+        session.timeline().branch_run().play.protocol.knobs,
+        &session.timeline().opened_scenario().config,
+    );
     let value = |knob: &Knob| config.get(knob.id).copied().unwrap_or(knob.default);
     let mut arguments = ends(session, run, delivery)?;
     arguments.extend(knobs.iter().map(|knob| (knob.id, value(knob).into())));
@@ -101,11 +103,11 @@ pub(crate) fn rows(
 }
 
 fn narrator(session: &Session) -> Option<Narrator> {
-    protocol_catalogue::entry(session.protocol())?.bundle()?.narrator
+    protocol_catalogue::entry(session.timeline().protocol())?.bundle()?.narrator
 }
 
 fn argument(session: &Session, value: Value) -> TextArgument {
-    session.branch_run().play.names().argument(session.protocol(), value)
+    session.timeline().branch_run().play.names().argument(session.timeline().protocol(), value)
 }
 
 fn arguments(session: &Session, phrase: &Phrase) -> Arguments {
@@ -125,7 +127,7 @@ fn ends(session: &Session, run: &Run, delivery: u32) -> Option<Arguments> {
 
 /// The role, or a field with its values. An id that ends in `[from]` means that for the sender.
 fn field(session: &Session, view: &NodeView, id: &str, sender: NodeId) -> Option<String> {
-    let about = session.branch_run().play.protocol.about;
+    let about = session.timeline().branch_run().play.protocol.about;
     if id == "role" {
         return Some(word(&[about.id, "role", about.roles.get(usize::from(view.role))?.id]));
     }
@@ -149,7 +151,7 @@ fn field(session: &Session, view: &NodeView, id: &str, sender: NodeId) -> Option
 
 /// A sentence for each line that is changed in this run, in the rules to which these lines belong.
 fn other_wordings(session: &Session, applied: &[&str]) -> Vec<String> {
-    let lines = algorithm_lines(session.opened_scenario());
+    let lines = algorithm_lines(session.timeline().opened_scenario());
     let rules = lines.chunk_by(|_, next| next.depth > 0);
     let rules = rules.filter(|rule| rule.iter().any(|line| applied.contains(&line.id)));
     // A wording with several knobs only sets sizes, which the sentences name anyway.

@@ -43,7 +43,7 @@ pub struct WrittenDown {
 /// # Errors
 /// Why no script can give this run, in words for the reader.
 pub fn write_down(session: &Session) -> Result<WrittenDown, Error> {
-    check_kind(session.opened_scenario())?;
+    check_kind(session.timeline().opened_scenario())?;
     let source = Source::of(session)?;
     let mut plain = Vec::new();
     if let Some(text) = &source.script {
@@ -94,7 +94,7 @@ pub fn check_kind(scenario: &Scenario) -> Result<(), Error> {
 /// What follows `at TIME` in a script with this text, for an input at the moment that is shown.
 #[must_use]
 pub fn action_words(session: &Session, text: &str, input: &Input) -> Option<String> {
-    script::speller(text).ok()?.action(session.branch_run().play.run.view(), input)
+    script::speller(text).ok()?.action(session.timeline().branch_run().play.run.view(), input)
 }
 
 /// The script with this opening and its scenario, if that gives the same events.

@@ -34,7 +34,8 @@ pub(super) struct Source {
 
 impl Source {
     pub(super) fn of(session: &Session) -> Result<Self, Error> {
-        let (opened, mut shown) = (session.opened_scenario(), session.branch_run().play.copy());
+        let (opened, mut shown) =
+            (session.timeline().opened_scenario(), session.timeline().branch_run().play.copy());
         let too_long = || super::refusal(&words::plain("lab-unwritten-long"));
         let events_max = u32::try_from(WORK_MAX).unwrap_or(u32::MAX);
         let budget = events_max.checked_sub(shown.head_events()).ok_or_else(too_long)?;
@@ -46,7 +47,7 @@ impl Source {
             told.inputs.last().map(|it| it.at),
         ];
         let is_whole_story = told.steps == opened.steps;
-        let played = if is_whole_story { Time::ZERO } else { session.end().time };
+        let played = if is_whole_story { Time::ZERO } else { session.timeline().end().time };
         let played_until = last_times.into_iter().flatten().fold(played, Time::max);
         let end = played_until.max(shown.head_time()) + MARGIN;
         if shown.run.advance(end, budget) != Progress::Done {
@@ -67,7 +68,7 @@ impl Source {
         }
         let script = opened.script().map(str::to_owned);
         Ok(Self {
-            shown_at: session.moment().time,
+            shown_at: session.timeline().moment().time,
             told,
             script,
             authored_steps,

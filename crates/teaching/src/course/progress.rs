@@ -7,7 +7,7 @@ use super::record::{Origin, Record, StoredProgram, StoredSolution};
 use super::{Course, ID_CHARS, Item, StoryResult, StudentId};
 use faultline_core::base::read_json::read;
 use faultline_core::code::Exercise;
-use faultline_core::{Error, Session};
+use faultline_core::{Error, NodeId, Session};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -57,10 +57,11 @@ impl Progress {
 
     /// Notes the run of a session for a goal of its playground, and returns whether that was new.
     /// Nothing is noted unless the run began at the playground's start and the goal holds now.
-    pub fn note_goal(&mut self, session: &Session, goal: &str) -> bool {
-        let Some(reached) = ReachedGoal::in_session(session, goal) else { return false };
+    /// A goal may depend on the node that the reader has selected.
+    pub fn note_goal(&mut self, session: &Session, selected: Option<NodeId>, goal: &str) -> bool {
+        let Some(reached) = ReachedGoal::in_session(session, selected, goal) else { return false };
         let record = Record { ended: true, goal: Some(reached), ..Record::default() };
-        self.add(&goal_key(session.protocol(), goal), &record, Origin::Reader)
+        self.add(&goal_key(session.timeline().protocol(), goal), &record, Origin::Reader)
     }
 
     /// The program that has passed the check of an exercise last, if it was kept.

@@ -7,9 +7,9 @@
 use super::progress::INTERVENTION_BYTES;
 use super::{SOLUTION_INPUTS_MAX, TASK_EVENTS_MAX};
 use faultline_core::playground::{self, SCENE, began_in_playground};
-use faultline_core::quoted;
 use faultline_core::sources::library;
 use faultline_core::{NodeId, Scenario, Session};
+use faultline_core::{quoted, saved};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
@@ -42,20 +42,28 @@ pub(super) enum Rejection {
 
 impl ReachedGoal {
     /// `None` unless the session began in the playground, and the goal holds at its moment.
-    pub(super) fn in_session(session: &Session, goal: &str) -> Option<Self> {
-        let start = library::scenario(session.protocol(), SCENE).ok()?;
-        if !began_in_playground(session.opened_scenario()) || !holds(session, goal) {
+    pub(super) fn in_session(
+        session: &Session,
+        selected: Option<NodeId>,
+        goal: &str,
+    ) -> Option<Self> {
+        let start = library::scenario(session.timeline().protocol(), SCENE).ok()?;
+        if !began_in_playground(session.timeline().opened_scenario())
+            || !holds(session, selected, goal)
+        {
             return None;
         }
-        let played = session.scenario_until_now();
+        let played = saved::scenario_until_now(session.timeline());
         let mut run = Map::new();
-        if played.inputs.len() <= SOLUTION_INPUTS_MAX && session.moment().events < TASK_EVENTS_MAX {
+        if played.inputs.len() <= SOLUTION_INPUTS_MAX
+            && session.timeline().moment().events < TASK_EVENTS_MAX
+        {
             let (played, start) = (as_json(&played), as_json(&start));
             for key in READER_KEYS.into_iter().filter(|key| played[key] != start[key]) {
                 run.insert(key.to_owned(), played[key].clone());
             }
         }
-        Some(Self { version: session.about().version, run, selected: session.selected() })
+        Some(Self { version: session.timeline().about().version, run, selected })
     }
 
     pub(super) fn is_kept(&self) -> bool {
@@ -81,11 +89,9 @@ impl ReachedGoal {
             return Err(Rejection::TooLong);
         }
         let session = Session::replayed(scenario, events_left).map_err(impossible)?;
-        let mut session = session.ok_or(Rejection::TooLong)?;
-        let members = session.node_count();
-        session.select(self.selected.filter(|node| node.index() < members));
+        let session = session.ok_or(Rejection::TooLong)?;
         let refuted = || Rejection::Refuted("Its run does not reach the goal.".to_owned());
-        holds(&session, goal).then_some(()).ok_or_else(refuted)
+        holds(&session, self.selected, goal).then_some(()).ok_or_else(refuted)
     }
 
     /// The JSON of the start with the reader's changes.
@@ -103,9 +109,10 @@ impl ReachedGoal {
     }
 }
 
-fn holds(session: &Session, goal: &str) -> bool {
-    let goals =
-        playground::narration_of(session).map(|narration| narration.goals).unwrap_or_default();
+fn holds(session: &Session, selected: Option<NodeId>, goal: &str) -> bool {
+    let goals = playground::narration_of(session, selected)
+        .map(|narration| narration.goals)
+        .unwrap_or_default();
     goals.iter().any(|row| row.id == goal && row.is_reached)
 }
 

@@ -1,7 +1,7 @@
 //! What a problem shows beside its text: tables and figures.
 
 use faultline_core::picture::{COLOUR_NAMES, Colour, Picture, Point, Rect, Shape, Subject};
-use faultline_core::{Command, Error, Scenario, Session, Time};
+use faultline_core::{Command, Error, Scenario, Session, Time, describe};
 use std::fmt;
 use std::sync::Arc;
 
@@ -81,7 +81,7 @@ impl Given {
             while session.work(SLICE_EVENTS) {}
             session.apply(Command::RunTo(Time(at_ms * 1_000)))?;
             while session.work(SLICE_EVENTS) {}
-            Ok(Layout::with_nodes(session.picture(Point::new(width, height))))
+            Ok(Layout::with_nodes(describe::picture(&session, Point::new(width, height))))
         })
     }
 }

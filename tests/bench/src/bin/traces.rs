@@ -3,7 +3,7 @@
 
 use cpu_time::ThreadTime;
 use faultline_lab::drawing::STAGE_SIZE;
-use faultline_lab::{Command, Session, Time, recording};
+use faultline_lab::{Command, Session, Time, describe, recording};
 use faultline_traces::{Options, import};
 use serde_json::json;
 use std::collections::VecDeque;
@@ -40,14 +40,16 @@ fn times(log: &str) -> [f64; 4] {
     let import_ms = now();
     let opened = recording::scenario(imported.recording).and_then(Session::open);
     let mut session = opened.expect("it opens");
-    black_box(session.picture(STAGE_SIZE));
+    black_box(describe::picture(&session, STAGE_SIZE));
     let first_picture_ms = now();
     while session.work(100_000) {}
-    assert!(session.ended());
+    assert!(session.story().run_has_ended());
     let played_ms = now();
-    session.apply(Command::SeekTime(Time(session.moment().time.0 / 2))).expect("it was played");
+    session
+        .apply(Command::SeekTime(Time(session.timeline().moment().time.0 / 2)))
+        .expect("it was played");
     while session.work(100_000) {}
-    black_box(session.picture(STAGE_SIZE));
+    black_box(describe::picture(&session, STAGE_SIZE));
     [import_ms, first_picture_ms, played_ms, ((now() - played_ms) * 1e3).round() / 1e3]
 }
 

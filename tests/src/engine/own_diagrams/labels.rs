@@ -1,7 +1,7 @@
 //! Where the names and timestamps of events are written.
 
 use faultline_lab::picture::{Point, Rect, Shape};
-use faultline_lab::{Command, ScenarioFile, Session, Time};
+use faultline_lab::{Command, ScenarioFile, Session, Time, describe};
 
 const CROWDED: &str = "P1: e11 e12 e13 e14 e15
 P2: e21 e22 e23 e24 e25 e26
@@ -19,7 +19,7 @@ fn in_narrow_columns_no_name_stands_beside_the_vector_of_another_event() {
     let scenario = ScenarioFile::from_bytes(CROWDED.as_bytes()).unwrap().scenario().unwrap();
     let mut session = Session::open(scenario).unwrap();
     crate::support::random_commands::apply(&mut session, Command::RunTo(Time(60_000_000)));
-    let picture = session.picture(Point::new(700.0, 420.0));
+    let picture = describe::picture(&session, Point::new(700.0, 420.0));
     let texts = |begins: fn(char) -> bool| -> Vec<Rect> {
         let shapes = picture.marks.iter().flat_map(|mark| &mark.shapes);
         let areas = shapes.filter_map(|shape| match shape {

@@ -4,7 +4,7 @@ use super::nodes::{FAILURE_LINE, LOG_LINE, SEND_LINE};
 use super::{apply, host, open, played, read, scenario, text_of};
 use faultline_lab::code::{self, Fault, Validity};
 use faultline_lab::picture::Point;
-use faultline_lab::{Command, Condition, Input, Session, Span, drawing};
+use faultline_lab::{Command, Condition, Input, Session, Span, describe, drawing};
 
 #[test]
 fn errors_nonsense_and_floods_crash_the_node_with_their_reason() {
@@ -30,8 +30,15 @@ fn errors_nonsense_and_floods_crash_the_node_with_their_reason() {
         assert!(first.text.contains(reason) && first.line == line, "{first:?}");
         assert!(text_of(&session, first.event).contains(reason), "{program}");
         let node = first.node.expect("it has a node");
-        assert_eq!(session.scene().nodes[node.index()].condition, Condition::Down, "{program}");
-        let broken = session.properties().remove(0).broken.expect("a program has failed");
+        assert_eq!(
+            describe::scene(session.timeline()).nodes[node.index()].condition,
+            Condition::Down,
+            "{program}"
+        );
+        let broken = describe::properties(session.timeline())
+            .remove(0)
+            .broken
+            .expect("a program has failed");
         assert!(broken.text.contains(reason) && broken.moment == first.moment, "{broken:?}");
     }
 }
@@ -88,11 +95,13 @@ fn a_node_that_has_failed_shows_why_until_it_is_restarted() {
     let (mut session, report) = played(scenario("echo", "throws", ""));
     let (failure, node) = (&report.findings[0], report.findings[0].node.expect("it has a node"));
     apply(&mut session, Command::Seek(failure.moment));
-    let name = &session.node_names()[node.index()];
+    let name = &describe::node_names(session.timeline())[node.index()];
     let sentence = format!("{name} fails in line 40 and crashes: TypeError: it is undefined");
     assert_eq!(text_of(&session, failure.event), sentence);
     assert!(
-        session.why(failure.event)[1].text.starts_with(&format!("{name} receives “echo hello"))
+        describe::why(session.timeline(), failure.event)[1]
+            .text
+            .starts_with(&format!("{name} receives “echo hello"))
     );
     assert!(drawn(&session).contains("line 40") && drawn(&session).contains("TypeError"));
     let log = code::log(&session, Some(node), 2);
@@ -100,7 +109,7 @@ fn a_node_that_has_failed_shows_why_until_it_is_restarted() {
     let failed = ("TypeError: it is undefined", Some(FAILURE_LINE), true);
     assert_eq!(log, [("echo number 2", Some(LOG_LINE), false), failed]);
     apply(&mut session, Command::Intervene(Input::Restart { node }));
-    assert_eq!(session.scene().nodes[node.index()].condition, Condition::Up);
+    assert_eq!(describe::scene(session.timeline()).nodes[node.index()].condition, Condition::Up);
     apply(&mut session, Command::RunTo(failure.moment.time + Span(1)));
     apply(&mut session, Command::Intervene(Input::Crash { node }));
     assert!(!drawn(&session).contains("TypeError"), "this crash has another reason");

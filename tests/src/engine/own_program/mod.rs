@@ -12,7 +12,7 @@ mod transactions;
 mod verdicts;
 
 use faultline_lab::code::{self, Report};
-use faultline_lab::{Command, Scenario, ScenarioFile, Session};
+use faultline_lab::{Command, Scenario, ScenarioFile, Session, describe};
 use nodes::RustHost;
 use std::rc::Rc;
 
@@ -60,10 +60,10 @@ fn played(scenario: Scenario) -> (Session, Report) {
     let mut session = open(scenario);
     apply(&mut session, Command::RunTo(end));
     let report = code::report(&session).expect("it has a program");
-    assert!(report.is_final && session.ended());
+    assert!(report.is_final && session.story().run_has_ended());
     (session, report)
 }
 
 fn text_of(session: &Session, event: u32) -> String {
-    session.events(event..event + 1).remove(0).text
+    describe::events(session.timeline(), event..event + 1).remove(0).text
 }

@@ -3,7 +3,7 @@
 use super::{PARTITION, apply, host, open, played, scenario};
 use faultline_lab::picture::partition::heal_buttons;
 use faultline_lab::picture::{Picture, Point, Rect, Shape, Subject};
-use faultline_lab::{Command, NodeId, Time, why};
+use faultline_lab::{Command, DisplayState, NodeId, Time, describe, why};
 
 const STAGE: Point = Point::new(940.0, 563.0);
 
@@ -22,9 +22,9 @@ fn the_graph_keeps_clients_and_services_on_the_stage_in_a_partition() {
     host();
     let mut session = open(scenario("lin-kv", "proxy 'lin-kv'", PARTITION));
     apply(&mut session, Command::RunTo(Time(1_500_000)));
-    let (picture, stage) = (session.picture(STAGE), Rect::at(Point::default(), STAGE));
+    let (picture, stage) = (describe::picture(&session, STAGE), Rect::at(Point::default(), STAGE));
     assert!(!heal_buttons(&picture).is_empty(), "only the graph has that button");
-    for (node, name) in (0..).map(NodeId).zip(session.node_names()) {
+    for (node, name) in (0..).map(NodeId).zip(describe::node_names(session.timeline())) {
         let mark = picture.marks.iter().find(|mark| mark.subject == Subject::Node(node));
         let is_name = |shape: &Shape| match shape {
             Shape::Text(rect, text, ..) => *text == name && stage.encloses(*rect),
@@ -41,8 +41,11 @@ fn a_story_that_points_has_the_cards_unless_it_asks_for_the_graph() {
     for (focus, view) in [("", "cards"), ("focus = 'graph'", "")] {
         let mut session = open(scenario("broadcast", "gossip", &format!("{focus}\n{steps}")));
         apply(&mut session, Command::RunTo(Time(1_000_000)));
-        assert_eq!((session.focus(), session.view_warning()), (view, None));
-        assert_eq!(session.target_warnings(STAGE), [""; 0]);
+        assert_eq!(
+            (session.story().focus(), describe::view_warning(session.timeline())),
+            (view, None)
+        );
+        assert_eq!(describe::target_warnings(&session, STAGE), [""; 0]);
     }
 }
 
@@ -50,10 +53,11 @@ fn a_story_that_points_has_the_cards_unless_it_asks_for_the_graph() {
 fn the_sequence_diagram_of_a_verdict_has_the_lost_message_and_the_wrong_reply() {
     host();
     let (session, report) = played(scenario("broadcast", "once", PARTITION));
-    let violation = session.properties().remove(1).broken.expect("the replies are wrong");
+    let violation =
+        describe::properties(session.timeline()).remove(1).broken.expect("the replies are wrong");
     let diagram = why::sequence_diagram(
         &session,
-        &why::explanation_of(&session, Some(violation.event)),
+        &why::explanation_of(&session, &DisplayState::default(), Some(violation.event)),
         STAGE,
     );
     let finding = &report.findings[0];

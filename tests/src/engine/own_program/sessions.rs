@@ -9,7 +9,9 @@ use crate::support::random_commands::random_session;
 use faultline_lab::code::{self, Validity, Workload};
 use faultline_lab::picture::Figures;
 use faultline_lab::picture::Point;
-use faultline_lab::{Command, Input, NodeId, Session, Time, drawing, link, log_export};
+use faultline_lab::{
+    Command, DisplayState, Input, NodeId, Session, Time, describe, drawing, link, log_export, saved,
+};
 
 #[test]
 fn seeking_calls_no_program() {
@@ -20,7 +22,7 @@ fn seeking_calls_no_program() {
     for millis in [4_000, 10, 2_500, 7_000, 2_500] {
         apply(&mut session, Command::SeekTime(Time(millis * 1_000)));
         apply(&mut session, Command::StepBack);
-        seen.push(session.figure_table(Figures::ALL));
+        seen.push(describe::figure_table(&session, &DisplayState::default(), Figures::ALL));
     }
     assert!(seen[2] == seen[4] && seen[2] != seen[3]);
     assert_eq!(host.calls.get(), calls);
@@ -47,9 +49,16 @@ fn a_branch_is_the_run_that_its_inputs_give_from_the_start() {
             (log_export::csv(&session), code::report(&session))
         );
     }
-    let received = open(link::decode(&session.fragment()).expect("the link is sound"));
-    assert_eq!((received.notice(), log_export::csv(&received)), (None, log_export::csv(&session)));
-    assert_eq!((code::program(&received), received.branches().len()), (Some("gossip"), 5));
+    let received =
+        open(link::decode(&saved::fragment(session.timeline())).expect("the link is sound"));
+    assert_eq!(
+        (received.timeline().notice(), log_export::csv(&received)),
+        (None, log_export::csv(&session))
+    );
+    assert_eq!(
+        (code::program(&received), describe::branches(received.timeline()).len()),
+        (Some("gossip"), 5)
+    );
 }
 
 #[test]
@@ -63,7 +72,7 @@ fn whatever_a_user_does_can_be_drawn_undone_and_sent_as_a_link() {
         let before = without_position(&open(scenario.clone()));
         for number in 0..12 {
             let (id, session) = (format!("{program} {number}"), random_session(&scenario, number));
-            assert!(!session.picture(Point::new(700.0, 500.0)).marks.is_empty());
+            assert!(!describe::picture(&session, Point::new(700.0, 500.0)).marks.is_empty());
             check_link_restores_it(&id, &session);
             check_undo_and_redo(&id, &before, session);
         }
@@ -83,7 +92,7 @@ fn a_slice_of_work_makes_few_calls_even_when_a_branch_is_replayed() {
         loop {
             assert!(host.calls.get() - before <= 110, "{}", host.calls.get() - before);
             before = host.calls.get();
-            if !session.pending() {
+            if !session.timeline().pending() {
                 break;
             }
             session.work(4_000);
@@ -114,11 +123,16 @@ fn a_message_has_its_words_its_body_and_its_line() {
     host();
     let mut session = open(scenario("broadcast", "once", ""));
     let is_gossip = |it: &faultline_lab::SceneMessage| it.kind.id == "message";
-    while !session.scene().messages.iter().any(is_gossip) {
+    while !describe::scene(session.timeline()).messages.iter().any(is_gossip) {
         apply(&mut session, Command::StepForward);
     }
-    let message = session.scene().messages.into_iter().find(is_gossip).expect("it is there");
-    let panel = session.message_panel(&message.name).expect("it is in flight");
+    let message = describe::scene(session.timeline())
+        .messages
+        .into_iter()
+        .find(is_gossip)
+        .expect("it is there");
+    let panel =
+        describe::message_panel(session.timeline(), &message.name).expect("it is in flight");
     let sent = panel.sent_by.expect("it was sent");
     let body = code::body_of(&session, sent).expect("it is a message");
     let value = body.strip_prefix(r#"{"type":"gossip","values":"#).expect(&body);

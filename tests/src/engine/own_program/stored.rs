@@ -4,7 +4,7 @@ use super::{PARTITION, host, played, read, scenario};
 use faultline_kernel::Digest;
 use faultline_lab::code::{self, Workload};
 use faultline_lab::settings::{self, Setting};
-use faultline_lab::{Input, NodeId, Scenario, ScenarioFile, Session, link, protocols};
+use faultline_lab::{Input, NodeId, Scenario, ScenarioFile, Session, link, protocols, saved};
 
 #[test]
 fn files_call_nodes_what_the_program_calls_them() {
@@ -99,10 +99,11 @@ fn runs_stay_as_they_are() {
     let programs = ["echo", "ids", "gossip", "alone", "proxy 'lin-kv'"];
     let check = |(workload, program): (Workload, &str)| {
         let (session, report) = played(scenario(workload.name(), program, PARTITION));
-        let check = session.scenario_for_link().check.expect("it was played");
+        let check = saved::scenario_for_link(session.timeline()).check.expect("it was played");
         // A link's check does not cover what messages say.
         let mut bodies = Digest::default();
-        let all = (0..session.event_count()).filter_map(|event| code::body_of(&session, event));
+        let all = (0..session.timeline().event_count())
+            .filter_map(|event| code::body_of(&session, event));
         all.for_each(|body| bodies.bytes(body.as_bytes()));
         format!("{} {check} {:016x} {:?}\n", workload.name(), bodies.value(), report.validity)
     };

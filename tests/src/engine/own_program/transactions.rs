@@ -2,8 +2,8 @@
 
 use super::{PARTITION, played, read};
 use faultline_foreign::{ConsistencyModel, Demands, Operation, Plan, Workload, check_history};
-use faultline_lab::Session;
 use faultline_lab::code::{self, Evidence, Fault, Report, Validity};
+use faultline_lab::{Session, describe};
 use serde::Deserialize;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -51,7 +51,7 @@ fn run(workload: &str, program: &str, faults: &str, knobs: &str) -> (Session, Re
 /// The anomalies of a run under strong-session-serializable, which a scenario cannot demand.
 fn anomalies_in_sessions(workload: &str, session: &Session) -> Value {
     let mut history: BTreeMap<u64, Operation> = BTreeMap::new();
-    for row in session.events(0..session.moment().events) {
+    for row in describe::events(session.timeline(), 0..session.timeline().moment().events) {
         let body = code::body_of(session, row.event);
         let Some(body) = body.and_then(|it| it.parse::<Value>().ok()) else { continue };
         let client = format!("{:?}", row.node);

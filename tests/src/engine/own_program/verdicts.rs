@@ -5,7 +5,7 @@ use super::{PARTITION, host, open, played, read, scenario, text_of};
 use faultline_lab::code::{self, Checker, Fault, Search, Validity, Workload};
 use faultline_lab::metrics::measure;
 use faultline_lab::violation_search::SearchState;
-use faultline_lab::{HeadlessRun, Input, NodeId, Scenario, chaos, log_export};
+use faultline_lab::{HeadlessRun, Input, NodeId, Scenario, chaos, describe, log_export};
 
 const PROXY: &str = "proxy 'lin-kv'";
 
@@ -26,7 +26,11 @@ fn right_programs_pass_under_random_faults() {
             assert!(!random.inputs.is_empty());
             let (session, report) = played(random);
             assert_eq!(report.validity, Validity::Valid, "{program}, {seed}: {}", report.summary);
-            assert!(session.properties().iter().all(|property| property.broken.is_none()));
+            assert!(
+                describe::properties(session.timeline())
+                    .iter()
+                    .all(|property| property.broken.is_none())
+            );
         }
     }
 }
@@ -62,7 +66,8 @@ fn a_finding_leads_to_the_reply_that_shows_it_and_to_the_one_it_contradicts() {
     host();
     let (session, report) = played(scenario("broadcast", "once", PARTITION));
     for finding in &report.findings {
-        let node = &session.node_names()[finding.node.expect("it has a node").index()];
+        let node =
+            &describe::node_names(session.timeline())[finding.node.expect("it has a node").index()];
         let text = text_of(&session, finding.event);
         assert!(text.starts_with("c3 receives “read_ok [") && text.ends_with(&format!("{node}.")));
         assert_eq!(finding.line, Some(REPLY_LINE));
@@ -74,8 +79,12 @@ fn a_finding_leads_to_the_reply_that_shows_it_and_to_the_one_it_contradicts() {
         assert!(text_of(&session, earlier).contains("_ok") && moment.time < finding.moment.time);
     }
     assert_eq!(report.findings.len(), 3);
-    let violation = session.properties().remove(1).broken.expect("the replies are wrong");
-    let why: Vec<String> = session.why(violation.event).into_iter().map(|row| row.text).collect();
+    let violation =
+        describe::properties(session.timeline()).remove(1).broken.expect("the replies are wrong");
+    let why: Vec<String> = describe::why(session.timeline(), violation.event)
+        .into_iter()
+        .map(|row| row.text)
+        .collect();
     let told = ["n0 sends “read_ok [", "n0 does not receive “gossip [", "_ok”", "splits"];
     assert!(told.iter().all(|words| why.iter().any(|row| row.contains(words))), "{why:#?}");
     assert!(report.summary.contains(" s: n0 does not receive “gossip ["), "{}", report.summary);
@@ -104,7 +113,11 @@ fn faults_that_last_do_not_make_a_right_program_fail() {
         let (session, report) = played(scenario("broadcast", "gossip", &keys));
         assert_ne!(report.validity, Validity::Invalid, "{input}: {}", report.summary);
         assert!(report.summary.contains(excuse), "{input}: {}", report.summary);
-        assert!(session.properties().iter().all(|property| property.broken.is_none()));
+        assert!(
+            describe::properties(session.timeline())
+                .iter()
+                .all(|property| property.broken.is_none())
+        );
     }
 }
 
@@ -120,8 +133,10 @@ fn no_fault_touches_clients_and_services() {
     let (session, report) = played(scenario("lin-kv", PROXY, faults));
     assert_eq!(log_export::csv(&session).matches("This had no effect").count(), 3);
     assert!(report.summary.ends_with("Of 50 requests 50 have had a reply."), "{}", report.summary);
-    assert_eq!(session.scene().sides, [[NodeId(0)], [NodeId(1)], [NodeId(2)]]);
-    assert!(session.node_panel(NodeId(3)).expect("it is c1").actions.is_empty());
+    assert_eq!(describe::scene(session.timeline()).sides, [[NodeId(0)], [NodeId(1)], [NodeId(2)]]);
+    assert!(
+        describe::node_panel(session.timeline(), NodeId(3)).expect("it is c1").actions.is_empty()
+    );
 }
 
 #[test]
@@ -186,9 +201,10 @@ fn a_checker_gives_the_verdict_ahead_of_the_session() {
     let scenario = scenario("broadcast", "once", PARTITION);
     let expected = played(scenario.clone()).1;
     let mut session = open(scenario.clone());
-    let (moment, mut checker) = (session.moment(), Checker::begin(&session).expect("a program"));
+    let (moment, mut checker) =
+        (session.timeline().moment(), Checker::begin(&session).expect("a program"));
     let report = std::iter::repeat_with(|| checker.step().expect("it is short")).flatten().next();
-    assert_eq!((report, session.moment()), (Some(expected.clone()), moment));
+    assert_eq!((report, session.timeline().moment()), (Some(expected.clone()), moment));
     let calls = host.calls.get();
     super::apply(&mut session, faultline_lab::Command::RunTo(scenario.default_end()));
     assert_eq!((code::report(&session), host.calls.get()), (Some(expected), calls));

@@ -6,7 +6,7 @@ mod situations;
 
 use crate::support::random_commands::settle;
 use faultline_lab::cards::{self, Card, Foresight, Verdict};
-use faultline_lab::{Command, MessageId, Session};
+use faultline_lab::{Command, MessageId, Session, describe};
 
 fn apply(session: &mut Session, command: Command) {
     session.apply(command).expect("it is possible");
@@ -15,8 +15,8 @@ fn apply(session: &mut Session, command: Command) {
 
 /// The messages in flight, with the routine ones last.
 fn in_flight(session: &Session) -> Vec<MessageId> {
-    let mut messages = session.scene().messages;
-    messages.retain(|message| session.sending_of(&message.name).is_some());
+    let mut messages = describe::scene(session.timeline()).messages;
+    messages.retain(|message| describe::sending_of(session.timeline(), &message.name).is_some());
     messages.sort_by_key(|message| message.kind.routine);
     messages.iter().map(|message| message.name).collect()
 }

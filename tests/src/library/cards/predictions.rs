@@ -8,7 +8,10 @@ use crate::support::random_commands::open;
 use faultline_lab::cards::{self, Card};
 use faultline_lab::chaos::random_scenario;
 use faultline_lab::playground::SCENE;
-use faultline_lab::{Command, HeadlessRun, Input, MessageId, Moment, Scenario, Session, Time};
+use faultline_lab::{
+    Command, DisplayState, HeadlessRun, Input, MessageId, Moment, Scenario, Session, Time,
+    describe, saved,
+};
 use faultline_lab::{library_scenario, protocols};
 use faultline_sim::{Condition, EventKind};
 
@@ -44,10 +47,14 @@ fn in_every_protocol(check: fn(&Scenario, &[Time]) -> usize) {
 fn assert_comes_true(session: &mut Session, message: MessageId, predicted: &Card) {
     let before = predicted.verdict.as_ref().expect("it has a prediction");
     let last = before.evidence.last().expect("it names the delivery or the loss").time;
-    apply(session, Command::RunTo(last.max(session.moment().time)));
-    let context = format!("{}, {message:?}: {}", session.protocol(), before.headline);
+    apply(session, Command::RunTo(last.max(session.timeline().moment().time)));
+    let context = format!("{}, {message:?}: {}", session.timeline().protocol(), before.headline);
     for row in &before.evidence {
-        assert_eq!(session.events(row.event..row.event + 1).first(), Some(row), "{context}");
+        assert_eq!(
+            describe::events(session.timeline(), row.event..row.event + 1).first(),
+            Some(row),
+            "{context}"
+        );
     }
     let happened = card(session, message);
     assert_eq!((&happened.title, &happened.fields), (&predicted.title, &predicted.fields));
@@ -67,19 +74,30 @@ fn what_a_card_predicts_happens_and_the_run_stays_the_same() {
         let mut predictions: Vec<(Moment, MessageId, Card)> = Vec::new();
         for time in times {
             apply(&mut session, Command::RunTo(*time));
-            let state = |it: &Session| (it.revision(), it.end(), it.scene(), it.scenario());
+            let state = |it: &Session| {
+                (
+                    it.revision(),
+                    it.timeline().end(),
+                    describe::scene(it.timeline()),
+                    saved::scenario(it.timeline()),
+                )
+            };
             let before = state(&session);
             for message in in_flight(&session).into_iter().take(2) {
-                predictions.push((session.moment(), message, card(&session, message)));
-                assert!(cards::of_node(&session, message.to).is_some());
+                predictions.push((session.timeline().moment(), message, card(&session, message)));
+                assert!(cards::of_node(&session, &DisplayState::default(), message.to).is_some());
             }
-            assert!(session.clients().iter().all(|it| cards::of_client(&session, it.id).is_some()));
+            assert!(
+                describe::clients(session.timeline())
+                    .iter()
+                    .all(|it| cards::of_client(&session, it.id).is_some())
+            );
             assert!(state(&session) == before, "{}: a card has changed it", scenario.protocol);
         }
         apply(&mut session, Command::RunTo(END));
         apply(&mut untouched, Command::RunTo(END));
         // A link has the checksum of the log.
-        assert_eq!(session.fragment(), untouched.fragment());
+        assert_eq!(saved::fragment(session.timeline()), saved::fragment(untouched.timeline()));
 
         predictions.retain(|(.., card)| {
             card.verdict.as_ref().is_none_or(|it| !it.is_conditional && !it.evidence.is_empty())
@@ -106,8 +124,8 @@ fn step_by_step_a_card_predicts_what_delivering_the_message_does() {
         apply(&mut session, Command::Intervene(Input::StepByStep));
         for moves in 0..MOMENTS {
             let can_arrive = |message: &MessageId| {
-                session.simulated_condition(message.to) == Condition::Up
-                    && !session.simulated_network().is_cut(message.from, message.to)
+                session.timeline().simulated_condition(message.to) == Condition::Up
+                    && !session.timeline().simulated_network().is_cut(message.from, message.to)
             };
             let Some(message) = in_flight(&session).into_iter().find(can_arrive) else {
                 return moves;

@@ -6,13 +6,17 @@ use crate::support::random_commands::open;
 use crate::support::reading::{at_step, intervene};
 use faultline_lab::cards::{self, Foresight};
 use faultline_lab::recording::{self, Recording};
-use faultline_lab::{Command, Input, MessageId, NodeId, Scenario, Session, Span, Time};
+use faultline_lab::{
+    Command, DisplayState, Input, MessageId, NodeId, Scenario, Session, Span, Time, describe,
+};
 use serde_json::json;
 
 /// Plays on until a message of this kind is in flight.
 fn next_message(session: &mut Session, kind: &str) -> MessageId {
     for _ in 0..500 {
-        if let Some(message) = session.scene().messages.iter().find(|it| it.kind.id == kind) {
+        if let Some(message) =
+            describe::scene(session.timeline()).messages.iter().find(|it| it.kind.id == kind)
+        {
             return message.name;
         }
         apply(session, Command::StepForward);
@@ -109,25 +113,28 @@ fn two_messages_that_are_lost_together_are_told_apart() {
     let (mut session, message) = election();
     intervene(&mut session, Input::Duplicate { message });
     let both = [message, MessageId { copy: true, ..message }];
-    let sendings = both.map(|it| session.sending_of(&it).unwrap());
+    let sendings = both.map(|it| describe::sending_of(session.timeline(), &it).unwrap());
     for message in both {
         intervene(&mut session, Input::Drop { message });
     }
-    assert_eq!(both.map(|it| session.past_sending(&it).unwrap()), sendings);
+    assert_eq!(both.map(|it| describe::past_sending(session.timeline(), &it).unwrap()), sendings);
 }
 
 #[test]
 fn a_node_shows_what_the_picture_lacks_and_its_last_decision() {
     let (mut session, message) = election();
-    assert_eq!(cards::of_node(&session, message.to).unwrap().verdict, None);
+    assert_eq!(
+        cards::of_node(&session, &DisplayState::default(), message.to).unwrap().verdict,
+        None
+    );
     intervene(&mut session, Input::Deliver { message });
-    let node = cards::of_node(&session, message.to).unwrap();
+    let node = cards::of_node(&session, &DisplayState::default(), message.to).unwrap();
     let candidate = message.from.to_string();
     assert!(node.fields.iter().any(|field| field.value == candidate), "{:?}", node.fields);
     assert!(node.fields.iter().all(|field| field.label != "current term"), "{:?}", node.fields);
     let decision = verdict(&session, message).headline + " At that moment:";
     assert!(node.verdict.unwrap().reason.contains(&decision));
-    assert_eq!(cards::of_node(&session, NodeId(999)), None);
+    assert_eq!(cards::of_node(&session, &DisplayState::default(), NodeId(999)), None);
 }
 
 #[test]
@@ -139,13 +146,17 @@ fn a_client_has_waited_since_its_first_attempt() {
     intervene(&mut session, Input::Request { node: follower, request, client: None, timeout });
     let entries = next_message(&mut session, "append-entries");
     assert!(card(&session, entries).fields.iter().any(|field| field.value.contains("x=7")));
-    let client = |session: &Session| cards::of_client(session, session.clients()[0].id).unwrap();
+    let client = |session: &Session| {
+        cards::of_client(session, describe::clients(session.timeline())[0].id).unwrap()
+    };
     assert!(client(&session).verdict.unwrap().headline.starts_with("No answer yet"));
     apply(&mut session, Command::RunTo(asked + Span::millis(500)));
     assert_eq!(client(&session).fields[1].value, format!("{follower}, {leader}"));
     let result = client(&session).verdict.unwrap();
     let answer = result.event.unwrap();
-    let wait = faultline_lab::words::span(session.events(answer..answer + 1)[0].time.since(asked));
+    let wait = faultline_lab::words::span(
+        describe::events(session.timeline(), answer..answer + 1)[0].time.since(asked),
+    );
     assert_eq!(result.headline, format!("Answered after {wait}."));
 }
 
@@ -167,8 +178,8 @@ fn nothing_is_predicted_during_a_question_or_a_task() {
             let session = at_step(story, index);
             let Some(&message) = in_flight(&session).first() else { continue };
             assert_eq!(card(&session, message).verdict, None, "{id}, step {index}");
-            questions += usize::from(session.waits_for_answer());
-            tasks += usize::from(session.sets_exercise());
+            questions += usize::from(session.story().waits_for_answer());
+            tasks += usize::from(session.story().sets_exercise());
         }
     }
     assert!(questions > 0 && tasks > 0, "{questions} questions and {tasks} tasks");

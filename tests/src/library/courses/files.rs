@@ -8,7 +8,7 @@ use faultline_lab::course::{
     Course, CourseFile, FileKind, Item, ItemKind, Progress, ready_courses,
 };
 use faultline_lab::results::story_result;
-use faultline_lab::{Command, Input, Scenario, ScenarioFile, Time, link};
+use faultline_lab::{Command, Input, Scenario, ScenarioFile, Time, link, saved};
 use serde_json::json;
 
 fn mixed() -> Course {
@@ -201,7 +201,12 @@ fn an_intervention_in_the_trunk_of_a_story_is_a_readers() {
     let mut untold = open(&story);
     apply(&mut untold, Command::RunTo(Time(230_000)));
     apply(&mut untold, Command::Intervene(Input::Heal));
-    let changed = Scenario { moment: None, check: None, end: None, ..untold.scenario_for_link() };
+    let changed = Scenario {
+        moment: None,
+        check: None,
+        end: None,
+        ..saved::scenario_for_link(untold.timeline())
+    };
     assert!(changed.inputs.iter().any(|input| input.after.is_some()));
     let inputs = |story: &Scenario| {
         let item = Item::own(story.clone()).expect("it is sound");

@@ -11,7 +11,7 @@ use faultline_lab::course::{
 use faultline_lab::results::achievements::Achievements;
 use faultline_lab::results::story_result;
 use faultline_lab::swarm::SwarmSession;
-use faultline_lab::{Command, Scenario, StoryPhase, Time};
+use faultline_lab::{Command, Scenario, StoryPhase, Time, saved};
 use faultline_wasm::host_message::HostFieldValue;
 use faultline_wasm::result_message::{self, ResultMessage, ResultRequest};
 use serde_json::{Value, json};
@@ -21,10 +21,10 @@ use std::cmp::Reverse;
 fn the_first_answer_stays_when_the_story_is_read_again_or_opened_again() {
     let story = story_from(STORY);
     let mut session = answered(&story, 0);
-    let (mut progress, revision) = (progress_of(&session), session.results_revision());
+    let (mut progress, revision) = (progress_of(&session), session.story().results_revision());
     apply(&mut session, Command::ReadAgain);
     read_on(&mut session, 1);
-    assert_eq!((session.results_revision(), &progress_of(&session)), (revision, &progress));
+    assert_eq!((session.story().results_revision(), &progress_of(&session)), (revision, &progress));
     assert!(
         !progress.note(&story_result::of_session(&answered(&story, 1)).expect("it has a story"))
     );
@@ -37,14 +37,14 @@ fn an_answer_counts_at_once_and_is_not_given_away_before_the_run_decides() {
     let mut session = open(&story_from(STORY));
     session.tell_story();
     apply(&mut session, Command::RunTo(Time(225_000)));
-    assert_eq!(session.results_revision(), 0);
+    assert_eq!(session.story().results_revision(), 0);
     apply(&mut session, Command::Answer(1));
     let (result, revision) =
-        (story_result::of_session(&session).expect("a story"), session.results_revision());
+        (story_result::of_session(&session).expect("a story"), session.story().results_revision());
     assert_eq!((result.questions[0].chosen, result.questions[0].right), (Some(1), None));
     assert_eq!(result_message::changes(None, &result), []);
     apply(&mut session, Command::RunTo(Time(700_000)));
-    assert!(0 < revision && revision < session.results_revision());
+    assert!(0 < revision && revision < session.story().results_revision());
     assert_eq!(
         story_result::of_session(&session).map(|it| (it.score(), it.ended)),
         Some((1, false))
@@ -230,11 +230,11 @@ fn a_host_is_told_of_each_result_once_and_can_give_the_record_back() {
 fn a_program_that_tells_no_story_learns_of_the_solution_in_a_link() {
     let mut solver = answered(&story_from(STORY), 1);
     solve(&mut solver);
-    let mut session = open(&solver.scenario_for_link());
+    let mut session = open(&saved::scenario_for_link(solver.timeline()));
     session.check_untold_task();
     assert_eq!(
         story_result::of_session(&session).map(|it| it.tasks),
         story_result::of_session(&solver).map(|it| it.tasks)
     );
-    assert!(!session.has_story());
+    assert!(!session.story().is_told());
 }

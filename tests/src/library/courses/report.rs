@@ -6,7 +6,7 @@ use crate::library::receipts::{claim, claiming, course_of, forged, progress_of, 
 use crate::support::random_commands::{apply, open};
 use faultline_lab::course::{ClassReport, Course, Gradebook, Progress, ReportRow, StudentId};
 use faultline_lab::problem::Answer;
-use faultline_lab::{Command, Condition, Input, NodeId, Session, link};
+use faultline_lab::{Command, Condition, Input, NodeId, Session, describe, link, saved};
 use serde_json::json;
 
 fn report(course: &Course, receipts: &[String]) -> ClassReport {
@@ -52,7 +52,10 @@ fn the_hardest_part_and_the_most_common_mistake_come_first_and_a_refuted_run_ope
     assert_eq!(mistakes, [("Yes", Some("No"), 2), ("Twice", Some("No"), 1)]);
     assert!(!task.mistakes[0].text.is_empty());
     let run = opened(&course, task);
-    assert_eq!((run.moment(), run.scene().nodes[0].condition), (cheat.moment(), Condition::Down));
+    assert_eq!(
+        (run.timeline().moment(), describe::scene(run.timeline()).nodes[0].condition),
+        (cheat.timeline().moment(), Condition::Down)
+    );
 }
 
 #[test]
@@ -83,7 +86,10 @@ fn a_wrong_answer_opens_with_the_variant_of_its_student() {
 fn a_missed_goal_opens_unless_its_run_cannot_exist() {
     let course = read("title = 'Play'\nitems = [{ goal = 'raft/two-leaders' }]").expect("sound");
     let row = |run| report(&course, &[forged(&course, &json!({ "goal": { "run": run } }))]).rows;
-    assert_eq!(opened(&course, &row(json!({ "seed": 77 }))[0]).scenario().seed, 77);
+    assert_eq!(
+        saved::scenario(opened(&course, &row(json!({ "seed": 77 }))[0]).timeline()).seed,
+        77
+    );
     for impossible in [json!({ "seed": "x" }), json!({ "protocol": "echo" })] {
         let row = &row(impossible)[0];
         assert_eq!(counts(row), ("goal", 0, 1, 0));
@@ -102,5 +108,5 @@ fn a_program_that_fails_an_exercise_opens_in_that_run() {
     let rows = report(&course, &[forged(&course, &json!({ "program": { "text": program } }))]).rows;
     assert_eq!(counts(&rows[0]), ("exercise", 0, 1, 0));
     assert!(rows[0].mistakes[0].text.contains("not yet"), "{rows:?}");
-    assert_eq!(opened(&course, &rows[0]).scenario().program, program);
+    assert_eq!(saved::scenario(opened(&course, &rows[0]).timeline()).program, program);
 }

@@ -5,14 +5,14 @@ use crate::support::random_commands::{apply, open};
 use faultline_kernel::Span;
 use faultline_lab::playground::start_scene;
 use faultline_lab::playground::{self, JournalIcon};
-use faultline_lab::{Command, Input, NodeId, Session, library_scenario};
+use faultline_lab::{Command, DisplayState, Input, NodeId, Session, describe, library_scenario};
 
 fn start(protocol: &str) -> Session {
     open(&library_scenario(protocol, start_scene(protocol)).expect("it has a playground"))
 }
 
 fn wait(session: &mut Session, milliseconds: u64) {
-    go_to(session, session.moment().time + Span::millis(milliseconds));
+    go_to(session, session.timeline().moment().time + Span::millis(milliseconds));
 }
 
 fn act(session: &mut Session, input: Input, wait_ms: u64) {
@@ -22,17 +22,17 @@ fn act(session: &mut Session, input: Input, wait_ms: u64) {
 
 fn press(session: &mut Session, id: &str, wait_ms: u64) {
     let mut buttons =
-        playground::narration_of(session).expect("it is a playground").buttons.into_iter();
+        playground::narration_of(session, None).expect("it is a playground").buttons.into_iter();
     act(session, buttons.find(|button| button.id == id).expect("it is offered").input, wait_ms);
 }
 
 fn assert_shows(session: &Session, wanted: &[&str]) {
-    let shown = texts(&session.picture(STAGES[0]), |_| true).join(" ");
+    let shown = texts(&describe::picture(session, STAGES[0]), |_| true).join(" ");
     assert!(wanted.iter().all(|text| shown.contains(text)), "{wanted:?} in {shown}");
 }
 
 fn first_sentence(session: &Session) -> &'static str {
-    playground::narration_of(session).expect("it is a playground").sentences[0].id
+    playground::narration_of(session, None).expect("it is a playground").sentences[0].id
 }
 
 #[test]
@@ -44,7 +44,7 @@ fn a_system_that_takes_one_request_at_a_time_is_free_for_the_first_of_the_reader
             assert_eq!(first_sentence(&session), "not-begun", "{protocol}");
             press(&mut session, button, 6);
             assert_ne!(first_sentence(&session), "not-begun", "{protocol} after {delay_ms} ms");
-            let journal = playground::journal_of(&session);
+            let journal = playground::journal_of(&session, &DisplayState::default());
             assert!(journal.iter().all(|it| it.icon != JournalIcon::Setback), "{journal:#?}");
         }
     }

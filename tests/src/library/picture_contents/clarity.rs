@@ -4,7 +4,9 @@ use crate::library::pictures::{go_to, picture_at};
 use crate::support::random_commands::{apply, open};
 use faultline_kernel::{NodeId, Time};
 use faultline_lab::picture::{Colour, Picture, Point, Rect, Shape, Subject};
-use faultline_lab::{Command, Input, Session, is_listed, library_scenario, library_with_summaries};
+use faultline_lab::{
+    Command, Input, Session, describe, is_listed, library_scenario, library_with_summaries,
+};
 
 const STAGE: Point = Point::new(940.0, 563.0);
 
@@ -18,7 +20,7 @@ fn at_step(protocol: &str, story: &str, number: usize) -> Session {
 }
 
 fn step(protocol: &str, story: &str, number: usize) -> Picture {
-    at_step(protocol, story, number).picture(STAGE)
+    describe::picture(&at_step(protocol, story, number), STAGE)
 }
 
 fn places_of(picture: &Picture, words: &str) -> Vec<Rect> {
@@ -35,7 +37,7 @@ fn the_arrow_of_a_link_that_is_cut_one_way_has_that_direction() {
         let mut session = at_step("raft", "first-leader", 1);
         apply(&mut session, Command::Intervene(Input::CutLink { from, to, both: false }));
         let is_cross = |it: &Shape| matches!(it, Shape::Sign(_, _, Colour::Warning));
-        let marks = session.picture(STAGE).marks;
+        let marks = describe::picture(&session, STAGE).marks;
         let cut = marks.iter().find(|mark| mark.shapes.iter().any(is_cross));
         assert_eq!(cut.map(|it| it.subject), Some(Subject::Link(from, to)));
     }
@@ -54,7 +56,7 @@ fn a_question_stands_above_its_reply_whichever_node_is_at_the_left() {
         let mut session = open(&serde_json::from_value(scenario).expect("it can be read"));
         session.tell_story();
         go_to(&mut session, Time(50_000));
-        let picture = session.picture(STAGE);
+        let picture = describe::picture(&session, STAGE);
         let top = |words| places_of(&picture, words).iter().map(|it| it.top).reduce(f32::min);
         assert!(top("Echo").is_some() && top("Echo") < top("Reply"));
     }
@@ -89,8 +91,11 @@ fn at_a_step_lanes_have_no_dots_for_messages_without_arrows() {
 #[test]
 fn a_read_that_was_promised_less_is_not_called_a_violation() {
     let session = at_step("leaderless", "fast-or-fresh", 3);
-    let broken = session.properties().into_iter().find_map(|row| row.broken).expect("it is old");
-    assert!(!session.was_promised(broken.event), "{}", broken.text);
+    let broken = describe::properties(session.timeline())
+        .into_iter()
+        .find_map(|row| row.broken)
+        .expect("it is old");
+    assert!(!describe::was_promised(session.timeline(), broken.event), "{}", broken.text);
     assert!(broken.text.contains("not promised") && !broken.text.contains("violated"));
 }
 
@@ -98,5 +103,5 @@ fn a_read_that_was_promised_less_is_not_called_a_violation() {
 fn a_story_that_is_not_listed_still_opens() {
     let session = at_step("supervision", "rest-for-one", 1);
     assert!(!is_listed("supervision", "rest-for-one") && is_listed("supervision", "middle-fails"));
-    assert!(library_with_summaries().iter().all(|row| row.title != session.title()));
+    assert!(library_with_summaries().iter().all(|row| row.title != session.timeline().title()));
 }

@@ -6,8 +6,8 @@ use crate::library::pictures::{go_to, picture_at, texts};
 use crate::support::random_commands::open;
 use crate::support::reading::at_step;
 use faultline_kernel::{NodeId, Time};
-use faultline_lab::Scenario;
 use faultline_lab::picture::{Colour, Picture, Point, Rect, Shape, Subject};
+use faultline_lab::{Scenario, describe};
 use serde_json::{Value, json};
 
 /// The texts of the card of `n1`, `n2` and so on.
@@ -78,7 +78,7 @@ fn picture_of(protocol: &str, focus: &str, inputs: &Value) -> Picture {
     });
     let mut session = open(&Scenario::from_json(&scenario.to_string()).expect("it is sound"));
     go_to(&mut session, Time(900_000));
-    session.picture(Point::new(900.0, 520.0))
+    describe::picture(&session, Point::new(900.0, 520.0))
 }
 
 #[test]
@@ -274,7 +274,7 @@ fn the_view_of_versions_has_what_a_read_compares_and_what_it_returned() {
                 deliver\n> Fresh.\ncut off n3\nread x at n3\nn3 gives up\n> Refused.\n\
                 write x=8 at n1\nread x from 1 replicas at n3\n> Stale.\nexpect a violation";
     let scenario = faultline_lab::script::play(text).into_scenario().unwrap();
-    let at = |step| at_step(&scenario, step).picture(Point::new(910.0, 740.0));
+    let at = |step| describe::picture(&at_step(&scenario, step), Point::new(910.0, 740.0));
     assert_has(&card(&at(0), 3), &["x=4, version 0"]);
     assert_has(&texts(&at(0), |_| true), &["Value 7, version 1"]);
     for (step, answer) in [(1, "x=7"), (2, "no quorum"), (3, "x=7, old")] {

@@ -4,15 +4,15 @@ use crate::library::pictures::{STAGES, go_to, texts};
 use crate::library::stories_in_motion::story;
 use crate::support::random_commands::{apply, open};
 use faultline_lab::picture::{Colour, Picture, Point, Shape, Subject};
-use faultline_lab::{Command, Input, NodeId, Scenario, Session, Time, library_scenario};
+use faultline_lab::{Command, Input, NodeId, Scenario, Session, Time, describe, library_scenario};
 use serde_json::json;
 
 /// The pictures of all steps.
 fn steps(session: &mut Session) -> Vec<Picture> {
-    let moments = session.story().expect("it is told").moments;
+    let moments = session.story().view().expect("it is told").moments;
     let picture = |time| {
         go_to(session, time);
-        session.picture(STAGES[0])
+        describe::picture(session, STAGES[0])
     };
     moments.into_iter().map(picture).collect()
 }
@@ -57,7 +57,7 @@ fn the_label_of_a_crash_is_in_the_row_of_its_node() {
     let mut session = story("commit", "blocked");
     go_to(&mut session, Time(77_000));
     apply(&mut session, Command::Intervene(Input::Crash { node: NodeId(1) }));
-    let picture = session.picture(Point::new(940.0, 560.0));
+    let picture = describe::picture(&session, Point::new(940.0, 560.0));
     let height = |wanted: &str| {
         let lanes = picture.marks.iter().filter(|it| matches!(it.subject, Subject::InFigure(_)));
         let found = lanes.flat_map(|mark| &mark.shapes).find_map(|shape| match shape {
@@ -74,11 +74,12 @@ fn the_label_of_a_crash_is_in_the_row_of_its_node() {
 fn a_stale_read_is_not_green() {
     let mut session = story("raft", "stale-leader-answers");
     go_to(&mut session, Time(2_000_000));
-    let broken = session.properties().into_iter().find_map(|property| property.broken);
+    let broken =
+        describe::properties(session.timeline()).into_iter().find_map(|property| property.broken);
     let broken = broken.expect("a read is stale");
     apply(&mut session, Command::Seek(broken.moment));
     session.set_focus("overview");
-    let picture = session.picture(STAGES[0]);
+    let picture = describe::picture(&session, STAGES[0]);
     let clients = picture.marks.iter().filter(|it| matches!(it.subject, Subject::Client(_)));
     let ink = |shape: &Shape| if let Shape::Text(.., ink) = shape { Some(*ink) } else { None };
     let inks: Vec<Colour> = clients.flat_map(|mark| &mark.shapes).filter_map(ink).collect();
@@ -91,7 +92,7 @@ fn a_member_that_suspects_another_does_not_have_the_colour_of_a_fault() {
     session.set_focus("news");
     let mut suspecting = 0;
     for picture in steps(&mut session) {
-        for node in (0..).map(NodeId).take(session.nodes()).map(Subject::Node) {
+        for node in (0..).map(NodeId).take(session.timeline().nodes()).map(Subject::Node) {
             if texts(&picture, |it| it == node).iter().any(|text| text.starts_with("suspects")) {
                 assert!(!colours(&picture, |it| it == node).contains(&Colour::Warning));
                 suspecting += 1;

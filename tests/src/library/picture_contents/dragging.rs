@@ -4,7 +4,7 @@ use crate::library::pictures::{STAGES, outlines};
 use crate::support::random_commands::open;
 use faultline_kernel::NodeId;
 use faultline_lab::picture::{Point, Rect};
-use faultline_lab::{Session, link};
+use faultline_lab::{Session, describe, link, saved};
 
 /// A story of Raft that is told.
 fn story(name: &str) -> Session {
@@ -18,7 +18,7 @@ fn told(scenario: &faultline_lab::Scenario) -> Session {
 }
 
 fn cards(session: &Session, stage: Point) -> Vec<Rect> {
-    outlines(&session.picture(stage)).iter().map(|(_, card, _)| *card).collect()
+    outlines(&describe::picture(session, stage)).iter().map(|(_, card, _)| *card).collect()
 }
 
 /// Drags a node as the page does, and checks that it alone has moved, and by just so much.
@@ -42,7 +42,7 @@ fn a_node_of_a_pattern_stays_where_it_is_dropped_until_it_is_put_back() {
     for (stage, view) in STAGES.into_iter().flat_map(|stage| [(stage, ""), (stage, "logs")]) {
         let mut session = story("leader-cut-off");
         session.set_focus(view);
-        let (home, short_link) = (cards(&session, stage), session.fragment());
+        let (home, short_link) = (cards(&session, stage), saved::fragment(session.timeline()));
         drag(&mut session, stage, node, Point::new(0.0, 40.0));
         drag(
             &mut session,
@@ -50,11 +50,15 @@ fn a_node_of_a_pattern_stays_where_it_is_dropped_until_it_is_put_back() {
             node,
             Point::new(if view.is_empty() { -40.0 } else { 40.0 }, 30.0),
         );
-        let receiver = told(&link::decode(&session.fragment()).expect("the link is sound"));
+        let receiver =
+            told(&link::decode(&saved::fragment(session.timeline())).expect("the link is sound"));
         assert_eq!(cards(&receiver, stage), cards(&session, stage));
-        assert_eq!(receiver.home_place(node), session.home_place(node));
-        session.place_node(node, session.home_place(node));
-        assert_eq!((cards(&session, stage), session.fragment()), (home, short_link));
+        assert_eq!(receiver.timeline().home_place(node), session.timeline().home_place(node));
+        session.place_node(node, session.timeline().home_place(node));
+        assert_eq!(
+            (cards(&session, stage), saved::fragment(session.timeline())),
+            (home, short_link)
+        );
     }
 }
 

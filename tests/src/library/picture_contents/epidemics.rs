@@ -4,8 +4,8 @@ use super::other_runs::changed;
 use crate::library::pictures::{go_to, outlines, picture_at, texts};
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
-use faultline_lab::Scenario;
 use faultline_lab::picture::{Colour, Picture, Point, Rect, Shape, Subject};
+use faultline_lab::{Scenario, describe};
 use serde_json::json;
 
 /// A moment of a story in one of the views of its protocol.
@@ -15,7 +15,7 @@ pub(super) fn view_at(protocol: &str, story: &str, view: &str, time_us: u64) -> 
     let mut session = open(&scenario);
     session.set_focus(view);
     go_to(&mut session, Time(time_us));
-    session.picture(Point::new(900.0, 520.0))
+    describe::picture(&session, Point::new(900.0, 520.0))
 }
 
 fn card(picture: &Picture, number: u32) -> Vec<&str> {
@@ -87,7 +87,7 @@ fn gossip(nodes: u32, view: &str, fault: Option<serde_json::Value>) -> Picture {
     });
     let mut session = open(&Scenario::from_value(&written).expect("it is sound"));
     go_to(&mut session, Time(5_000_000));
-    session.picture(Point::new(900.0, 520.0))
+    describe::picture(&session, Point::new(900.0, 520.0))
 }
 
 #[test]
@@ -136,9 +136,10 @@ fn the_nodes_that_a_rumour_misses_or_reaches_last_stand_among_the_others() {
         let scenario = faultline_lab::library_scenario("rumour", story).expect("it is there");
         let mut session = open(&scenario);
         session.tell_story();
-        let (late, others): (Vec<_>, Vec<_>) = outlines(&session.picture(Point::new(900.0, 520.0)))
-            .into_iter()
-            .partition(|(node, ..)| late.contains(&(node.0 + 1)));
+        let (late, others): (Vec<_>, Vec<_>) =
+            outlines(&describe::picture(&session, Point::new(900.0, 520.0)))
+                .into_iter()
+                .partition(|(node, ..)| late.contains(&(node.0 + 1)));
         let rest = others.iter().map(|it| it.1).reduce(Rect::joined).expect("there are some");
         assert!(late.iter().all(|(_, outline, _)| rest.gap_to(*outline) <= 0.0), "{story}");
     }
@@ -212,7 +213,7 @@ fn a_single_named_node_has_only_its_own_links() {
     let mut session = open(&scenario);
     session.tell_story();
     go_to(&mut session, Time(438_000));
-    let picture = session.picture(Point::new(900.0, 520.0));
+    let picture = describe::picture(&session, Point::new(900.0, 520.0));
     assert!(has_link(&picture, 1, 6) && !has_link(&picture, 2, 6));
 }
 
@@ -240,7 +241,7 @@ fn the_news_of_a_member_is_drawn_on_the_ping_that_first_brought_it() {
     let mut session = open(&scenario);
     session.tell_story();
     go_to(&mut session, Time(474_300));
-    let at_step = session.picture(Point::new(900.0, 520.0));
+    let at_step = describe::picture(&session, Point::new(900.0, 520.0));
     let words = texts(&at_step, |_| true);
     assert!(words.contains(&"Ping: n5 alive"), "{words:?}");
 }

@@ -1,13 +1,14 @@
 //! Beside a sentence, the picture shows what it is about, and little else.
 
 use crate::library::pictures::{
-    STAGES, go_to, outlines, repetition, shape_flaws, text_flaws, texts,
+    STAGES, go_to, outlines, pointing, repetition, shape_flaws, text_flaws, texts,
 };
 use crate::library::stories_in_motion::story;
 use crate::support::random_commands::{apply, open};
-use faultline_lab::picture::{Colour, Paint, Picture, Point, Shape, Subject};
+use faultline_lab::picture::{Colour, Figures, Paint, Picture, Point, Shape, Subject};
 use faultline_lab::{
-    Command, Input, NodeId, Scenario, Session, Time, library_scenario, playground, protocols, why,
+    Command, DisplayState, Input, NodeId, Scenario, Session, Time, describe, library_scenario,
+    playground, protocols, why,
 };
 use serde_json::{Value, json};
 
@@ -25,8 +26,7 @@ pub(super) fn playground(protocol: &str, keys: &Value) -> Session {
 
 pub(super) fn explained(session: &mut Session, time_ms: u64) -> Picture {
     go_to(session, Time(time_ms * 1_000));
-    playground::point_at_narration(session);
-    session.picture(STAGES[0])
+    describe::picture_with(session, &pointing(session), Figures::ALL, STAGES[0])
 }
 
 fn request(at_ms: u64, node: &str) -> Value {
@@ -55,7 +55,12 @@ pub(super) fn lines(picture: &Picture, subject: impl Fn(Subject) -> bool) -> Vec
 /// The sequence diagram for the sentence at this time.
 fn why(session: &mut Session, time_ms: u64) -> Picture {
     explained(session, time_ms);
-    why::sequence_diagram(session, &why::explanation_of(session, None), STAGES[0]).picture
+    why::sequence_diagram(
+        session,
+        &why::explanation_of(session, &pointing(session), None),
+        STAGES[0],
+    )
+    .picture
 }
 
 #[test]
@@ -74,7 +79,7 @@ fn a_lost_message_is_in_the_sequence_diagram_while_the_graph_names_it_and_the_wa
     let keys = json!({ "inputs": [crash(1, "n2"), request(2, "n1")] });
     let mut session = playground("rpc", &keys);
     assert!(!lines(&why(&mut session, 92), link(1, 2)).is_empty());
-    let picture = session.picture(STAGES[0]);
+    let picture = describe::picture_with(&session, &pointing(&session), Figures::ALL, STAGES[0]);
     assert!(texts(&picture, link(1, 2)).contains(&"lost: Pay order 1"));
     assert!(texts(&picture, |it| it == Subject::Node(NodeId(0))).contains(&"retry in"));
 }
@@ -101,7 +106,7 @@ fn a_broadcast_has_one_label() {
     let fire = json!({ "at_us": 1_000, "do": "fire", "node": "n1", "timer": "election" });
     let mut session = playground("raft", &json!({ "inputs": [fire] }));
     let picture = explained(&mut session, 7);
-    assert_eq!(session.scene().messages.len(), 4);
+    assert_eq!(describe::scene(session.timeline()).messages.len(), 4);
     assert_eq!(texts(&picture, |it| matches!(it, Subject::Message(_))).len(), 1);
 }
 
@@ -111,7 +116,7 @@ fn a_message_does_not_double_a_trail() {
     let mut seen = 0;
     for time_ms in (5..150).step_by(5) {
         let picture = explained(&mut session, time_ms);
-        if let [message] = &session.scene().messages[..] {
+        if let [message] = &describe::scene(session.timeline()).messages[..] {
             let (from, to) = (message.name.from.0 + 1, message.name.to.0 + 1);
             let solid = lines(&picture, link(from, to)).into_iter().filter(|it| !it.is_dashed);
             assert!(solid.count() <= 1, "{time_ms}");
@@ -124,7 +129,7 @@ fn a_message_does_not_double_a_trail() {
 #[test]
 fn on_a_phone_the_nodes_keep_their_names() {
     let session = playground("fastpaxos", &Value::Null);
-    let picture = session.picture(PHONE);
+    let picture = describe::picture(&session, PHONE);
     assert!(texts(&picture, |it| matches!(it, Subject::Node(_))).contains(&"Coordinator"));
 }
 
@@ -140,7 +145,7 @@ fn the_cross_of_a_lost_message_keeps_off_the_keys_of_a_ring() {
         let inputs: Vec<Value> = [crash(1, server)].into_iter().chain((1..=16).map(read)).collect();
         let mut session = playground("partitioning", &json!({ "focus": "keys", "inputs": inputs }));
         explained(&mut session, 19);
-        let picture = session.picture(PHONE);
+        let picture = describe::picture_with(&session, &pointing(&session), Figures::ALL, PHONE);
         let shapes = || picture.marks.iter().flat_map(|it| &it.shapes);
         let messages = picture.marks.iter().filter(|it| matches!(it.subject, Subject::Message(_)));
         for shape in messages.flat_map(|it| &it.shapes) {
@@ -160,7 +165,7 @@ fn the_cross_of_a_lost_message_keeps_off_the_keys_of_a_ring() {
 fn a_forged_answer_is_shown_with_the_true_reply_that_it_has_beaten() {
     let session = story("dns", "short-numbers&t=97000");
     let from_root = |it| matches!(it, Subject::Message(name) if (name.from.0, name.to.0) == (1, 0));
-    assert_eq!(texts(&session.picture(STAGES[0]), from_root), ["Ask .org server"]);
+    assert_eq!(texts(&describe::picture(&session, STAGES[0]), from_root), ["Ask .org server"]);
 }
 
 #[test]
@@ -176,18 +181,19 @@ fn a_board_shows_a_partition() {
 fn every_stale_read_is_amber_and_a_fresh_one_is_not() {
     let mut session = story("raft", "stale-leader-answers");
     go_to(&mut session, Time(2_000_000));
-    let broken = session.properties().into_iter().find_map(|property| property.broken);
+    let broken =
+        describe::properties(session.timeline()).into_iter().find_map(|property| property.broken);
     let moment = broken.expect("a read is stale").moment;
     apply(&mut session, Command::Seek(moment));
     session.set_focus("overview");
-    let mut leaders = session.scene().nodes;
+    let mut leaders = describe::scene(session.timeline()).nodes;
     leaders.retain(|node| node.role.id == "leader");
     leaders.sort_by_key(|node| node.badge);
     assert_eq!(leaders.len(), 2);
     for (leader, colour) in leaders.iter().zip([Colour::Warning, Colour::Good]) {
         let read = Input::request(leader.id, Some(json!({ "get": "x" })));
         apply(&mut session, Command::Intervene(read));
-        let later = session.moment().time.0 / 1_000 + 2;
+        let later = session.timeline().moment().time.0 / 1_000 + 2;
         let client =
             explained(&mut session, later).marks.into_iter().rfind(|it| is_client(it.subject));
         let answer = client.and_then(|mut it| it.shapes.pop());
@@ -199,9 +205,10 @@ fn every_stale_read_is_amber_and_a_fresh_one_is_not() {
 fn a_read_is_not_amber_because_a_repeated_write_was_skipped() {
     for (protocol, scene) in [("raft", "duplicate-request"), ("multipaxos", "asked-twice")] {
         let mut session = story(protocol, scene);
-        let last = session.story().and_then(|it| it.moments.last().copied()).expect("it has steps");
+        let last =
+            session.story().view().and_then(|it| it.moments.last().copied()).expect("it has steps");
         go_to(&mut session, last);
-        let arrows = lines(&session.picture(STAGES[0]), is_client);
+        let arrows = lines(&describe::picture(&session, STAGES[0]), is_client);
         assert_eq!(arrows[0].stroke.map(|line| line.0), Some(Colour::Good), "{scene}");
     }
 }
@@ -210,9 +217,15 @@ fn a_read_is_not_amber_because_a_repeated_write_was_skipped() {
 fn the_status_line_of_a_story_is_not_a_mere_confirmation() {
     let mut session = story("multicast", "fifo&t=51000");
     session.apply(faultline_lab::Command::Play).expect("it can be played");
-    let said = session.status_line().expect("something has happened").text;
+    let said = describe::status_line(&session, &DisplayState::default())
+        .expect("something has happened")
+        .text;
     let is_answer = |text: &String| text.contains("answers c1");
-    assert!(session.events(0..session.event_count()).iter().any(|row| is_answer(&row.text)));
+    assert!(
+        describe::events(session.timeline(), 0..session.timeline().event_count())
+            .iter()
+            .any(|row| is_answer(&row.text))
+    );
     assert!(!is_answer(&said), "{said:?}");
 }
 
@@ -225,8 +238,11 @@ fn every_playground_can_be_read_after_a_crash_and_a_cut() {
             go_to(&mut session, Time(4_000));
             apply(&mut session, Command::Intervene(fault));
             for time_ms in [20, 60, 140] {
-                for picture in [explained(&mut session, time_ms), session.picture(PHONE)] {
-                    assert_eq!(outlines(&picture).len(), session.nodes());
+                for picture in [
+                    explained(&mut session, time_ms),
+                    describe::picture_with(&session, &pointing(&session), Figures::ALL, PHONE),
+                ] {
+                    assert_eq!(outlines(&picture).len(), session.timeline().nodes());
                     let place = format!("{} at {time_ms} ms, {} wide", about.id, picture.size.x);
                     let mut found = [text_flaws(&picture), shape_flaws(&picture)].concat();
                     found.extend(repetition(&picture));
@@ -244,14 +260,15 @@ fn the_arrow_comes_from_the_acceptor_that_the_sentence_names() {
         let keys = json!({ "seed": seed, "inputs": [request(10, "n1"), request(300, "n2")] });
         let mut session = playground("paxos", &keys);
         go_to(&mut session, Time(600_000));
-        let line = playground::journal_of(&session)
+        let line = playground::journal_of(&session, &DisplayState::default())
             .into_iter()
             .find(|it| it.reason.contains("reported that"));
         apply(&mut session, Command::Seek(line.expect("n2 adopts the value").moment));
-        let sentence = playground::point_at_narration(&mut session)
+        let mut display = DisplayState::default();
+        let sentence = playground::point_at_narration(&session, &mut display)
             .and_then(|it| it.explanation)
             .expect("a line");
-        let picture = session.picture(STAGES[0]);
+        let picture = describe::picture_with(&session, &display, Figures::ALL, STAGES[0]);
         let named = sentence.nodes.iter().find(|node| node.0 >= 2).expect(&sentence.text);
         let words = texts(&picture, link(named.0 + 1, 2)).join(" ");
         assert!(words.contains("reports"), "{seed}: {}: {words}", sentence.text);

@@ -4,9 +4,9 @@ use super::paxos::focused_at;
 use crate::library::pictures::{go_to, outlines, picture_at};
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
-use faultline_lab::Scenario;
 use faultline_lab::picture::Figures;
 use faultline_lab::picture::{Paint, Picture, Point, Rect, Shape, Subject};
+use faultline_lab::{DisplayState, Scenario, describe};
 
 fn shapes(picture: &Picture) -> impl Iterator<Item = &Shape> {
     let is_of_figure = |it| matches!(it, Subject::Figure | Subject::InFigure(_) | Subject::Legend);
@@ -86,7 +86,10 @@ fn the_tables_have_the_levels_of_charts_and_the_units_of_bars() {
         let mut session = open(&Scenario { steps: Vec::new(), ..scenario });
         go_to(&mut session, Time(400_000));
         let table: Vec<String> =
-            session.figure_table(Figures::ALL).iter().map(|row| row.join("|")).collect();
+            describe::figure_table(&session, &DisplayState::default(), Figures::ALL)
+                .iter()
+                .map(|row| row.join("|"))
+                .collect();
         assert!(table.iter().any(|row| row.starts_with(start) && row.ends_with(end)), "{table:?}");
     }
 }

@@ -1,11 +1,11 @@
 //! Walls, arrows and words in a graph of nodes.
 
 use super::other_runs::changed;
-use crate::library::pictures::{go_to, outlines, texts};
+use crate::library::pictures::{go_to, outlines, pointing, texts};
 use crate::support::random_commands::{apply, open, sandbox};
 use faultline_kernel::{NodeId, Time};
-use faultline_lab::picture::{Colour, Picture, Point, Shape, Subject};
-use faultline_lab::{Command, Input, playground};
+use faultline_lab::picture::{Colour, Figures, Picture, Point, Shape, Subject};
+use faultline_lab::{Command, Input, describe};
 use serde_json::{Value, json};
 
 const LAPTOP: Point = Point::new(900.0, 520.0);
@@ -23,7 +23,7 @@ fn election(faults: &[Value], time_us: u64, on: &[&str], size: Point) -> Picture
     let mut session = open(&serde_json::from_value(scenario).expect("it can be read"));
     session.tell_story();
     go_to(&mut session, Time(time_us));
-    session.picture(size)
+    describe::picture(&session, size)
 }
 
 /// The message from n1 to n2: in flight, or else past.
@@ -79,7 +79,7 @@ fn a_cut_link_is_named_and_no_cross_hides_its_scissors() {
     apply(&mut session, Command::Intervene(Input::CutLink { from, to, both: true }));
     for time_ms in (101..200).step_by(3) {
         go_to(&mut session, Time(time_ms * 1_000));
-        let (picture, link) = (session.picture(LAPTOP), Subject::Link(from, to));
+        let (picture, link) = (describe::picture(&session, LAPTOP), Subject::Link(from, to));
         assert_eq!(texts(&picture, |it| it == link), ["link cut"]);
         let sign = shapes_of(&picture, link).find(|it| matches!(it, Shape::Sign(..)));
         let Some(Shape::Sign(scissors, ..)) = sign else { panic!("there are no scissors") };
@@ -101,8 +101,12 @@ fn the_legend_does_not_explain_lines_that_a_fault_has_hidden() {
     apply(&mut session, Command::Intervene(Input::Crash { node: NodeId(21) }));
     for time_ms in [100, 300, 600] {
         go_to(&mut session, Time(time_ms * 1_000));
-        playground::point_at_narration(&mut session);
-        let picture = session.picture(Point::new(1_400.0, 600.0));
+        let picture = describe::picture_with(
+            &session,
+            &pointing(&session),
+            Figures::ALL,
+            Point::new(1_400.0, 600.0),
+        );
         let has_lines = picture.marks.iter().any(|mark| matches!(mark.subject, Subject::Link(..)));
         let legend = texts(&picture, |it| it == Subject::Legend);
         assert!(has_lines || !legend.contains(&"who told whom"), "at {time_ms} ms");
@@ -141,7 +145,7 @@ fn first_step(protocol: &str, story: &str, size: Point) -> Picture {
     let mut session = open(&scenario);
     session.tell_story();
     go_to(&mut session, scenario.steps[0].at_us);
-    session.picture(size)
+    describe::picture(&session, size)
 }
 
 #[test]

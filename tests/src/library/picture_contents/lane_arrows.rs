@@ -3,8 +3,8 @@
 use crate::library::pictures::{go_to, texts};
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
-use faultline_lab::Scenario;
 use faultline_lab::picture::{Mark, Paint, Picture, Point, Rect, Shape, Subject};
+use faultline_lab::{Scenario, describe};
 use serde_json::json;
 
 /// Posts of n1 at 20 ms and of n3 at 120 ms, at a step at this time; an earlier step lies between.
@@ -22,7 +22,7 @@ fn two_posts(time_us: u64) -> Picture {
     let mut session = open(&Scenario::from_json(&scenario.to_string()).expect("it is sound"));
     session.tell_story();
     go_to(&mut session, Time(time_us));
-    session.picture(Point::new(900.0, 520.0))
+    describe::picture(&session, Point::new(900.0, 520.0))
 }
 
 /// The tip of the head of an arrow.
@@ -84,7 +84,7 @@ fn the_words_of_a_short_arrow_stand_beside_it() {
     let mut session = open(&story);
     session.tell_story();
     go_to(&mut session, story.steps[1].at_us);
-    let picture = session.picture(Point::new(940.0, 560.0));
+    let picture = describe::picture(&session, Point::new(940.0, 560.0));
     let is_named = |it: &Shape| matches!(it, Shape::Text(_, text, ..) if text == "A1 again");
     let label = picture.marks.iter().find(|it| it.shapes.iter().any(is_named)).expect("it is said");
     let rect = words(label).next().expect("it has words");

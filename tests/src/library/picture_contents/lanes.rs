@@ -5,7 +5,7 @@ use crate::support::random_commands::{apply, open};
 use faultline_kernel::{NodeId, Time};
 use faultline_lab::picture::Figures;
 use faultline_lab::picture::{Colour, Paint, Picture, Point, Rect, Shape, Subject};
-use faultline_lab::{Command, Scenario, Session};
+use faultline_lab::{Command, DisplayState, Scenario, Session, describe};
 use serde_json::{Value, json};
 
 const LAPTOP: Point = Point::new(900.0, 520.0);
@@ -79,7 +79,8 @@ fn an_answer_is_held_back_while_its_question_is_in_flight() {
 #[test]
 fn a_server_that_is_down_sends_nothing() {
     let inputs = json!([{ "at_us": 10_000, "do": "crash", "node": "n1" }, post(20_000, "n1")]);
-    let words = on_lane(&played("multicast", "deliveries", &inputs).picture(LAPTOP), 0).join(" ");
+    let words = on_lane(&describe::picture(&played("multicast", "deliveries", &inputs), LAPTOP), 0)
+        .join(" ");
     assert_eq!(words.replace('\u{a0}', " "), "down for 90 ms crashed");
 }
 
@@ -118,13 +119,16 @@ fn lanes_show_faults_and_tell_them_as_text() {
         { "at_us": 60_000, "do": "pause", "node": "n2" },
     ]);
     let session = played("clocks", "posts", &inputs);
-    let picture = session.picture(LAPTOP);
+    let picture = describe::picture(&session, LAPTOP);
     assert_eq!(texts(&picture, |it| it == Subject::Partition), ["partition"]);
     assert!(texts(&picture, |it| matches!(it, Subject::Link(..))).contains(&"lost"));
     let words = [1, 2].map(|node| on_lane(&picture, node).join(" ").replace('\u{a0}', " "));
     assert_eq!(words, ["paused for 40 ms", "down for 50 ms crashed"]);
     let rows: Vec<String> =
-        session.figure_table(Figures::ALL).iter().map(|row| row.join("|")).collect();
+        describe::figure_table(&session, &DisplayState::default(), Figures::ALL)
+            .iter()
+            .map(|row| row.join("|"))
+            .collect();
     for row in
         ["10 ms||partition, until now", "20 ms|n1|stamp 20 ms to n2, lost", "50 ms|n3|crashed"]
     {
@@ -177,9 +181,12 @@ fn the_lane_of_a_client_tells_of_a_server_that_is_down() {
     });
     let mut session = open(&Scenario::from_json(&scenario.to_string()).expect("it is sound"));
     go_to(&mut session, Time(30_000));
-    assert!(!operation(&session.picture(LAPTOP), "read x → no answer").1);
+    assert!(!operation(&describe::picture(&session, LAPTOP), "read x → no answer").1);
     let rows: Vec<String> =
-        session.figure_table(Figures::ALL).iter().map(|row| row.join("|")).collect();
+        describe::figure_table(&session, &DisplayState::default(), Figures::ALL)
+            .iter()
+            .map(|row| row.join("|"))
+            .collect();
     assert!(rows.contains(&"20 ms|Client c1|read x → no answer, until 20 ms".into()), "{rows:?}");
 }
 
@@ -206,7 +213,7 @@ fn a_partition_keeps_its_wall_when_it_has_healed() {
         post(20_000, "n1"),
         { "at_us": 60_000, "do": "heal" },
     ]);
-    let picture = played("clocks", "posts", &inputs).picture(LAPTOP);
+    let picture = describe::picture(&played("clocks", "posts", &inputs), LAPTOP);
     let walls = shapes_of(&picture, Subject::Partition).filter(|it| matches!(it, Shape::Path(..)));
     assert_eq!(walls.count(), 2, "the wall, and the post at its end");
     assert_eq!(texts(&picture, |it| it == Subject::Partition), ["partition", "healed"]);
@@ -229,7 +236,7 @@ fn a_step_points_at_a_past_arrow_by_its_words_and_never_against_its_direction() 
         let mut session = open(&Scenario::from_json(&scenario.to_string()).expect("it is sound"));
         session.tell_story();
         go_to(&mut session, Time(90_000));
-        session.picture(LAPTOP).left_out
+        describe::picture(&session, LAPTOP).left_out
     };
     assert_eq!([missing("n1>n2"), missing("figure:x=1, view 1")].concat(), [""; 0]);
     assert_eq!(missing("n2>n1"), ["→ n2>n1"]);

@@ -4,7 +4,7 @@ use crate::library::pictures::{go_to, texts};
 use crate::support::random_commands::open;
 use faultline_kernel::Time;
 use faultline_lab::picture::{Colour, Paint, Picture, Point, Rect, Shape, Subject};
-use faultline_lab::{Scenario, library_scenario};
+use faultline_lab::{Scenario, describe, library_scenario};
 use serde_json::json;
 
 /// The usual picture of a story at the last of some steps that all point at these targets.
@@ -18,7 +18,7 @@ fn pointed(protocol: &str, story: &str, times_us: &[u64], on: &[&str]) -> Pictur
     let mut session = open(&scenario);
     session.tell_story();
     times_us.iter().for_each(|time| go_to(&mut session, Time(*time)));
-    session.picture(Point::new(940.0, 560.0))
+    describe::picture(&session, Point::new(940.0, 560.0))
 }
 
 fn boxes(picture: &Picture, is_wanted: impl Fn(Paint) -> bool) -> Vec<(Subject, Rect)> {

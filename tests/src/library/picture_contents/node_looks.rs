@@ -2,15 +2,15 @@
 
 use crate::library::pictures::{STAGES, go_to, texts};
 use crate::library::stories_in_motion::story;
-use faultline_lab::NodeId;
 use faultline_lab::picture::{Paint, Picture, Rect, Shape, Subject};
+use faultline_lab::{NodeId, describe};
 
 /// The picture of a step. Steps and nodes are counted from 1.
 fn step(protocol: &str, name: &str, number: usize) -> Picture {
     let mut session = story(protocol, name);
-    let time = session.story().expect("it is told").moments[number - 1];
+    let time = session.story().view().expect("it is told").moments[number - 1];
     go_to(&mut session, time);
-    session.picture(STAGES[0])
+    describe::picture(&session, STAGES[0])
 }
 
 fn shapes(picture: &Picture, node: u32) -> &[Shape] {

@@ -3,6 +3,7 @@
 use crate::library::pictures::{go_to, picture_at, texts};
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
+use faultline_lab::describe;
 use faultline_lab::picture::{Picture, Point, Subject};
 
 /// What the row or the lane of a node says.
@@ -67,7 +68,9 @@ fn a_step_leaves_out_the_clients_that_it_does_not_name() {
         go_to(&mut session, Time(time_us));
     }
     let has_clients = |it: &Picture| !texts(it, |it| matches!(it, Subject::Client(_))).is_empty();
-    assert!(has_clients(&free) && !has_clients(&session.picture(Point::new(900.0, 520.0))));
+    assert!(
+        has_clients(&free) && !has_clients(&describe::picture(&session, Point::new(900.0, 520.0)))
+    );
 }
 
 #[test]

@@ -4,7 +4,7 @@ use crate::library::pictures::{go_to, texts};
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
 use faultline_lab::picture::{Picture, Point, Subject};
-use faultline_lab::{Scenario, ScenarioFile, library_scenario, words};
+use faultline_lab::{Scenario, ScenarioFile, describe, library_scenario, words};
 use serde_json::{Value, json};
 
 /// A story of the library with other values for some of its keys, at a time.
@@ -19,7 +19,7 @@ pub(super) fn changed(protocol: &str, story: &str, keys: &Value, time_us: u64) -
     let mut session = open(&scenario);
     session.tell_story();
     go_to(&mut session, Time(time_us));
-    session.picture(Point::new(1_000.0, 620.0))
+    describe::picture(&session, Point::new(1_000.0, 620.0))
 }
 
 fn elect_n1() -> Value {

@@ -5,7 +5,7 @@ use crate::support::random_commands::open;
 use crate::support::reading::at_step;
 use faultline_kernel::{NodeId, Time};
 use faultline_lab::picture::{Picture, Point, Rect, Shape, Subject};
-use faultline_lab::{Scenario, Session, library_scenario};
+use faultline_lab::{Scenario, Session, describe, library_scenario};
 use serde_json::json;
 
 const LAPTOP: Point = Point::new(900.0, 520.0);
@@ -23,7 +23,7 @@ fn focused(protocol: &str, story: &str, focus: &str, change: impl Fn(&mut Scenar
 pub(super) fn focused_at(protocol: &str, story: &str, focus: &str, time_us: u64) -> Picture {
     let mut session = focused(protocol, story, focus, |_| {});
     go_to(&mut session, Time(time_us));
-    session.picture(LAPTOP)
+    describe::picture(&session, LAPTOP)
 }
 
 fn counts<const N: usize>(picture: &Picture, words: [&str; N]) -> [usize; N] {
@@ -84,14 +84,14 @@ fn bars(picture: &Picture, number: u32, words: &str) -> Vec<[f32; 2]> {
 fn the_table_shows_what_a_promise_reports_and_in_which_ballot_a_value_is_chosen() {
     let mut session = focused("paxos", "adopted-value", "ballots", |_| {});
     go_to(&mut session, Time(167_000));
-    let before = session.picture(LAPTOP);
+    let before = describe::picture(&session, LAPTOP);
     let messages = texts(&before, |it| matches!(it, Subject::Message(_)));
     assert!(messages.contains(&"Promise 2, reports 1: blue"), "{messages:?}");
     assert_eq!(row(&before, 3), ["Acceptor 1", "blue", "reports", "blue"]);
     assert_eq!(counts(&before, ["ballot 2", "blue chosen"]), [1, 0]);
     go_to(&mut session, Time(196_000));
     let words = ["blue", "ballot 2", "blue chosen"];
-    assert_eq!(counts(&session.picture(LAPTOP), words), [5, 1, 1]);
+    assert_eq!(counts(&describe::picture(&session, LAPTOP), words), [5, 1, 1]);
 }
 
 #[test]
@@ -99,7 +99,7 @@ fn a_forgotten_promise_is_marked() {
     for (focus, word) in [("timeline", "no promise"), ("votes", "forgotten")] {
         let mut session = focused("multipaxos", "forgotten-promise", focus, |_| {});
         go_to(&mut session, Time(330_000));
-        assert_eq!(counts(&session.picture(LAPTOP), [word]), [1]);
+        assert_eq!(counts(&describe::picture(&session, LAPTOP), [word]), [1]);
     }
     let words = ["will refuse", "forgotten", "promised 4"];
     for (time_us, count) in [(391_000, [1, 0, 1]), (403_500, [0, 1, 1]), (493_300, [0, 0, 1])] {
@@ -178,7 +178,7 @@ fn a_vote_that_no_disk_has_yet_chooses_nothing() {
     let mut seen = [false; 2];
     for millis in (0..400).step_by(5) {
         go_to(&mut session, Time(millis * 1_000));
-        let picture = session.picture(LAPTOP);
+        let picture = describe::picture(&session, LAPTOP);
         let on_cards = texts(&picture, |it| matches!(it, Subject::Node(NodeId(2..=4))));
         let saved = on_cards.iter().filter(|text| **text == "blue, ballot 1").count();
         let is_chosen = counts(&picture, ["chose blue in ballot 1"]) == [1];
@@ -261,7 +261,7 @@ fn phase_1_has_one_band_however_many_slots_follow() {
 fn the_first_refusal_of_a_proposal_names_the_promise() {
     let mut session = focused("paxos", "stale-accept", "timeline", |_| {});
     go_to(&mut session, Time(312_000));
-    assert_eq!(counts(&session.picture(LAPTOP), ["blue refused: promised 2"]), [1]);
+    assert_eq!(counts(&describe::picture(&session, LAPTOP), ["blue refused: promised 2"]), [1]);
 }
 
 #[test]
@@ -295,7 +295,7 @@ fn of_many_cut_links_a_step_shows_those_that_it_points_at() {
     go_to(&mut session, Time(110_000));
     for (time_us, count) in [(124_000, 9), (125_000, 2)] {
         go_to(&mut session, Time(time_us));
-        let picture = session.picture(LAPTOP);
+        let picture = describe::picture(&session, LAPTOP);
         let links = picture.marks.iter().filter(|it| matches!(it.subject, Subject::Link(..)));
         let crosses = links.flat_map(|it| &it.shapes).filter(|it| matches!(it, Shape::Sign(..)));
         assert_eq!(crosses.count(), count, "at {time_us}");
@@ -331,7 +331,7 @@ fn logs_have_gaps_until_a_new_leader_fills_them() {
     let mut session = open(&story);
     session.tell_story();
     go_to(&mut session, story.steps.last().expect("it has steps").at_us);
-    assert_eq!(counts(&session.picture(LAPTOP), ["gap", "no-op"]), [0, 5]);
+    assert_eq!(counts(&describe::picture(&session, LAPTOP), ["gap", "no-op"]), [0, 5]);
 }
 
 #[test]
@@ -374,7 +374,10 @@ fn three_votes_choose_a_value_in_a_classic_round_and_not_in_a_fast_one() {
     let mut session = focused("fastpaxos", "collision", "rounds", |_| {});
     for (time_us, count) in [(92_600, [3, 2, 0]), (118_900, [6, 2, 1])] {
         go_to(&mut session, Time(time_us));
-        assert_eq!(counts(&session.picture(LAPTOP), ["red", "blue", "red chosen"]), count);
+        assert_eq!(
+            counts(&describe::picture(&session, LAPTOP), ["red", "blue", "red chosen"]),
+            count
+        );
     }
 }
 
@@ -399,7 +402,7 @@ fn a_coordinator_counts_the_unheard_acceptors_for_each_value() {
 fn eleven_nodes_keep_their_names_above_the_table_on_a_phone() {
     let mut session = focused("fastpaxos", "one-vote", "rounds", |_| {});
     go_to(&mut session, Time(950_000));
-    let picture = session.picture(Point::new(390.0, 440.0));
+    let picture = describe::picture(&session, Point::new(390.0, 440.0));
     assert!(texts(&picture, |it| it == Subject::Node(NodeId(2))).contains(&"Coordinator 3"));
     assert_eq!(counts(&picture, ["blue chosen"]), [1]);
 }
@@ -422,7 +425,7 @@ fn a_shortened_row_keeps_a_hidden_ballot_hidden() {
                 propose blue at P\nAccept only to A\n\
                 propose green at Q\nPrepare to A is lost\n> Green replaces blue.";
     let scenario = faultline_lab::script::play(text).into_scenario().unwrap();
-    let picture = at_step(&scenario, 0).picture(Point::new(390.0, 440.0));
+    let picture = describe::picture(&at_step(&scenario, 0), Point::new(390.0, 440.0));
     let shown = texts(&picture, |it| it == Subject::Node(NodeId(2)));
     assert!(shown.ends_with(&["green"]), "{shown:?}");
 }

@@ -3,7 +3,7 @@
 use crate::library::pictures::{STAGES, go_to, texts};
 use crate::support::random_commands::{apply, open};
 use faultline_lab::picture::{Colour, Shape, Subject};
-use faultline_lab::{Command, Input, NodeId, Session, Time, library_scenario};
+use faultline_lab::{Command, Input, NodeId, Session, Time, describe, library_scenario};
 use serde_json::json;
 
 const N1: NodeId = NodeId(0);
@@ -41,7 +41,7 @@ fn a_node_says_what_a_partition_has_done_to_it() {
     for (protocol, request, node, expected) in cases {
         let mut inputs = vec![isolate(N2)];
         inputs.extend(request.map(|(node, request)| Input::request(node, Some(request))));
-        let picture = after(protocol, "", inputs, 1_200).picture(STAGES[0]);
+        let picture = describe::picture(&after(protocol, "", inputs, 1_200), STAGES[0]);
         let shown = texts(&picture, |subject| subject == Subject::Node(node)).join(" ");
         assert!(shown.contains(expected), "{protocol}: {shown}");
     }
@@ -50,21 +50,22 @@ fn a_node_says_what_a_partition_has_done_to_it() {
 #[test]
 fn each_side_counts_the_nodes_that_a_broadcast_has_reached() {
     let inputs = vec![isolate(N2), Input::request(N2, None)];
-    let picture = after("broadcast", "", inputs, 500).picture(STAGES[0]);
+    let picture = describe::picture(&after("broadcast", "", inputs, 500), STAGES[0]);
     let shown = texts(&picture, |_| true).join(" ");
     assert!(shown.contains("0 of 7 have the message") && shown.contains("1 of 1"), "{shown}");
 }
 
 #[test]
 fn a_repaired_ring_names_the_node_that_it_skips() {
-    let picture = after("dht", "", vec![Input::Crash { node: N2 }], 600).picture(STAGES[0]);
+    let picture =
+        describe::picture(&after("dht", "", vec![Input::Crash { node: N2 }], 600), STAGES[0]);
     assert!(texts(&picture, |_| true).contains(&"skips n2"));
 }
 
 #[test]
 fn a_successor_on_the_ring_has_the_colour_of_faults_only_if_it_is_down() {
     let colours = |input, wait_ms| -> Vec<Colour> {
-        let picture = after("dht", "ring", vec![input], wait_ms).picture(STAGES[0]);
+        let picture = describe::picture(&after("dht", "ring", vec![input], wait_ms), STAGES[0]);
         let shapes: Vec<&Shape> = picture.marks.iter().flat_map(|mark| &mark.shapes).collect();
         let plate = |pair: &[&Shape]| match pair {
             [Shape::Box(_, _, paint), Shape::Text(_, text, ..)] if text == "successor" => {
@@ -82,7 +83,7 @@ fn a_successor_on_the_ring_has_the_colour_of_faults_only_if_it_is_down() {
 #[test]
 fn the_table_of_a_replicated_set_names_its_tags_in_words() {
     for view in ["", "parts"] {
-        let picture = after("crdt", view, Vec::new(), 0).picture(STAGES[0]);
+        let picture = describe::picture(&after("crdt", view, Vec::new(), 0), STAGES[0]);
         let table = texts(&picture, |_| true).join(" ");
         assert!(table.contains("n1’s tag 1") && !table.contains("n1:1"), "{table}");
     }

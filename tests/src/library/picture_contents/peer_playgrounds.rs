@@ -2,7 +2,7 @@
 
 use crate::library::pictures::{STAGES, go_to, texts};
 use faultline_lab::picture::{Colour, Shape};
-use faultline_lab::{Command, Input, NodeId, Session, Time, library_scenario};
+use faultline_lab::{Command, Input, NodeId, Session, Time, describe, library_scenario};
 
 fn playground_at(protocol: &str, view: &str, time_ms: u64) -> Session {
     let mut session =
@@ -15,7 +15,10 @@ fn playground_at(protocol: &str, view: &str, time_ms: u64) -> Session {
 }
 
 fn times_shown(session: &Session, part: &str) -> usize {
-    texts(&session.picture(STAGES[0]), |_| true).iter().filter(|text| text.contains(part)).count()
+    texts(&describe::picture(session, STAGES[0]), |_| true)
+        .iter()
+        .filter(|text| text.contains(part))
+        .count()
 }
 
 #[test]
@@ -27,8 +30,7 @@ fn heartbeats_do_not_hide_the_tree_of_a_broadcast() {
     };
     let lines = [700, 715, 730, 745, 760].map(|time_ms| {
         go_to(&mut session, Time(time_ms * 1_000));
-        session
-            .picture(STAGES[0])
+        describe::picture(&session, STAGES[0])
             .marks
             .iter()
             .flat_map(|mark| &mark.shapes)

@@ -4,7 +4,7 @@ use crate::library::pictures::{go_to, outlines, texts};
 use crate::support::random_commands::{apply, open};
 use faultline_kernel::Time;
 use faultline_lab::picture::{Picture, Point, Subject};
-use faultline_lab::{Command, Input, Scenario, Session};
+use faultline_lab::{Command, Input, Scenario, Session, describe};
 
 const LAPTOP: Point = Point::new(900.0, 520.0);
 
@@ -26,7 +26,7 @@ fn premise(picture: &Picture) -> String {
 fn a_rule_that_is_broken_on_purpose_is_stated_whole_on_every_stage() {
     let session = session(r#""config": {"forget_vote": 1}"#);
     for size in [LAPTOP, Point::new(300.0, 400.0)] {
-        let stated = premise(&session.picture(size));
+        let stated = premise(&describe::picture(&session, size));
         assert!(stated.contains("roken") && stated.contains(": servers forget"), "{stated}");
         assert!(stated.ends_with("restart"), "{stated}");
     }
@@ -36,7 +36,7 @@ fn a_rule_that_is_broken_on_purpose_is_stated_whole_on_every_stage() {
 fn named_settings_are_stated_with_their_values_and_kept_in_json() {
     let keys = r#""config": {"heartbeat_ms": 1234}, "premise": ["heartbeat_ms", "latency"]"#;
     let scenario = raft(keys).expect("it is sound");
-    let stated = premise(&open(&scenario).picture(LAPTOP));
+    let stated = premise(&describe::picture(&open(&scenario), LAPTOP));
     assert!(stated.contains("1234 ms") && stated.ends_with("take 10 ms to 15 ms"), "{stated}");
     let json = serde_json::to_string(&scenario).expect("it can be written");
     assert_eq!(Scenario::from_json(&json).ok(), Some(scenario));
@@ -56,10 +56,10 @@ fn loss_is_stated_while_it_lasts_and_moves_no_node() {
     let inputs = r#""inputs": [{"at_us": 100000, "do": "loss", "ppm": 150000},
         {"at_us": 200000, "do": "loss", "ppm": 0}]"#;
     let mut session = session(inputs);
-    let first = outlines(&session.picture(LAPTOP));
+    let first = outlines(&describe::picture(&session, LAPTOP));
     for (time, stated) in [(50, ""), (150, "15 % of all messages are lost"), (250, ""), (50, "")] {
         go_to(&mut session, Time(time * 1_000));
-        let picture = session.picture(LAPTOP);
+        let picture = describe::picture(&session, LAPTOP);
         assert_eq!((premise(&picture).as_str(), &outlines(&picture)), (stated, &first));
     }
 }
@@ -67,9 +67,9 @@ fn loss_is_stated_while_it_lasts_and_moves_no_node() {
 #[test]
 fn loss_that_the_user_brings_about_moves_no_node_either() {
     let mut session = session(r#""config": {"servers": 3}"#);
-    let before = session.picture(LAPTOP);
+    let before = describe::picture(&session, LAPTOP);
     apply(&mut session, Command::Intervene(Input::Loss { ppm: 200_000 }));
-    let after = session.picture(LAPTOP);
+    let after = describe::picture(&session, LAPTOP);
     assert_eq!([&before, &after].map(premise), ["", "20 % of all messages are lost"]);
     assert_eq!(outlines(&before), outlines(&after));
 }

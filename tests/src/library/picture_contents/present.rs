@@ -6,8 +6,11 @@ use crate::support::random_commands;
 use crate::support::random_commands::{apply, open};
 use faultline_kernel::Span;
 use faultline_lab::lower_views::{Id, Role, space_time_diagram, table};
-use faultline_lab::picture::{Colour, Picture, Point, Rect, Shape, Subject, partition};
-use faultline_lab::{Command, Input, NodeId, Scenario, Session, Time, link, playground};
+use faultline_lab::picture::{Colour, Figures, Picture, Point, Rect, Shape, Subject, partition};
+use faultline_lab::{
+    Command, DisplayState, Input, NodeId, Scenario, Session, Time, describe, link, playground,
+    saved,
+};
 use serde_json::json;
 
 const PROTOCOLS: [&str; 3] = ["raft", "paxos", "rumour"];
@@ -21,8 +24,8 @@ fn sandbox(protocol: &str, time_ms: u64) -> Session {
 
 /// The picture after so many more milliseconds.
 fn after(session: &mut Session, milliseconds: u64) -> Picture {
-    go_to(session, session.moment().time + Span::millis(milliseconds));
-    session.picture(STAGES[0])
+    go_to(session, session.timeline().moment().time + Span::millis(milliseconds));
+    describe::picture(session, STAGES[0])
 }
 
 /// Raft, whose leader has just been asked to write.
@@ -62,7 +65,7 @@ fn each_side_of_a_partition_holds_its_nodes_under_a_heading() {
     ] {
         let (mut session, minority) = (sandbox(protocol, 2), [vec![N1, NodeId(2)]]);
         apply(&mut session, Command::Intervene(Input::cut(&minority)));
-        let picture = session.picture(STAGES[0]);
+        let picture = describe::picture(&session, STAGES[0]);
         assert_eq!((picture.sides.len(), &picture.sides[0].0), (2, &minority[0]), "{protocol}");
         let sides = Vec::from_iter(picture.sides.iter().map(|(nodes, _)| nodes.clone()));
         let areas = partition::areas(&picture, &sides);
@@ -74,7 +77,7 @@ fn each_side_of_a_partition_holds_its_nodes_under_a_heading() {
             assert!(written.iter().any(|it| is_in(it.0) && it.1 == heading), "{written:?}");
         }
         apply(&mut session, Command::Intervene(Input::Heal));
-        let healed = session.picture(STAGES[0]);
+        let healed = describe::picture(&session, STAGES[0]);
         assert_eq!((healed.sides.len(), outlines(&healed)), (0, outlines(&picture)), "{protocol}");
     }
 }
@@ -83,7 +86,7 @@ fn each_side_of_a_partition_holds_its_nodes_under_a_heading() {
 fn losing_a_write(time_us: u64) -> Picture {
     let mut session = story("raft", "leader-cut-off");
     go_to(&mut session, Time(time_us));
-    session.picture(STAGES[0])
+    describe::picture(&session, STAGES[0])
 }
 
 #[test]
@@ -135,7 +138,7 @@ fn the_logs_are_at_the_discs_unless_those_are_too_many() {
             let write = Input::request(N1, Some(json!({ "put": "x", "value": 7 })));
             apply(&mut session, Command::Intervene(write));
             after(&mut session, 300);
-            let picture = session.picture(stage);
+            let picture = describe::picture(&session, stage);
             let has_write = |subject| texts(&picture, |it| it == subject).contains(&"x=7");
             let places = [Subject::InFigure(N1), Subject::Node(N1)].map(has_write);
             assert_eq!(places, [has_table, !has_table], "{protocol} on {stage:?}");
@@ -168,10 +171,10 @@ fn a_refusal_stays_in_the_journal_while_the_situation_changes() {
     for (milliseconds, id) in [(10, "leader-in-minority"), (2_000, "two-leaders")] {
         after(&mut session, milliseconds);
         assert_eq!(
-            playground::narration_of(&session).and_then(|it| it.explanation).map(|it| it.id),
+            playground::narration_of(&session, None).and_then(|it| it.explanation).map(|it| it.id),
             Some(id)
         );
-        let journal = playground::journal_of(&session);
+        let journal = playground::journal_of(&session, &DisplayState::default());
         assert!(journal.iter().any(|it| it.text.contains("not the leader")), "{journal:#?}");
     }
 }
@@ -196,8 +199,9 @@ fn the_table_of_logs_stands_beside_the_graph_in_a_playground() {
     apply(&mut session, Command::Intervene(Input::cut(&[vec![N1, NodeId(4)]])));
     session.set_focus("logs");
     after(&mut session, 50);
-    playground::point_at_narration(&mut session).expect("it is a playground");
-    let picture = session.picture(STAGES[0]);
+    let mut display = DisplayState::default();
+    playground::point_at_narration(&session, &mut display).expect("it is a playground");
+    let picture = describe::picture_with(&session, &display, Figures::ALL, STAGES[0]);
     let written = texts(&picture, |_| true);
     assert_eq!(picture.sides.len(), 2);
     assert!(["Logs, by index", "2 of 5: no majority"].iter().all(|it| written.contains(it)));
@@ -207,7 +211,7 @@ fn the_table_of_logs_stands_beside_the_graph_in_a_playground() {
 fn a_broadcast_has_one_label() {
     let mut session = sandbox("raft", 2);
     let picture = after(&mut session, 6);
-    let messages = session.scene().messages;
+    let messages = describe::scene(session.timeline()).messages;
     assert_eq!(messages.len(), 4);
     assert!(
         messages
@@ -238,10 +242,13 @@ fn words_ride_with_their_messages_and_clients_keep_their_places() {
 #[test]
 fn the_sites_that_know_a_rumour_are_counted() {
     let (mut session, mut counts) = (sandbox("rumour", 2), Vec::new());
-    let ignorant = session.scene().nodes[1].role.id;
+    let ignorant = describe::scene(session.timeline()).nodes[1].role.id;
     for milliseconds in [0, 100, 100, 1_000] {
         let picture = after(&mut session, milliseconds);
-        let count = session.scene().nodes[..30].iter().filter(|it| it.role.id != ignorant).count();
+        let count = describe::scene(session.timeline()).nodes[..30]
+            .iter()
+            .filter(|it| it.role.id != ignorant)
+            .count();
         let written = texts(&picture, |it| it == Subject::Figure);
         assert!(written.contains(&format!("{count} of 30 know").as_str()), "{count}: {written:?}");
         counts.push(count);
@@ -254,7 +261,7 @@ fn a_spare_is_not_a_site_that_the_rumour_has_missed() {
     let mut session = open(&link::decode("p=rumour&scene=sandbox&n=4").expect("it is a link"));
     assert!(texts(&after(&mut session, 3_000), |_| true).contains(&"4 of 4 know"));
     session.set_focus("rounds");
-    let picture = session.picture(STAGES[0]);
+    let picture = describe::picture(&session, STAGES[0]);
     let written = texts(&picture, |_| true);
     assert!(written.contains(&"know it: 4") && !written.contains(&"missed"), "{written:?}");
 }
@@ -265,9 +272,14 @@ fn a_stored_story_without_a_focus_gets_the_view_that_it_was_written_for() {
         let mut written = json!(Scenario::plain(protocol, 1).expect("it is there"));
         written["steps"] = json!([{ "at_us": 1_000, "text": "Look.", "point": { "on": ["n1"] } }]);
         let mut session = open(&Scenario::from_value(&written).expect("it is sound"));
-        assert_eq!(session.focus(), former);
+        assert_eq!(session.story().focus(), former);
         session.set_focus("");
-        assert_eq!(open(&link::decode(&session.fragment()).expect("it is a link")).focus(), "");
+        assert_eq!(
+            open(&link::decode(&saved::fragment(session.timeline())).expect("it is a link"))
+                .story()
+                .focus(),
+            ""
+        );
     }
 }
 
@@ -278,7 +290,9 @@ fn a_link_that_resizes_a_story_opens_its_run_in_the_graph() {
         let (whole, resized) = (decode(""), decode(&format!("&n={size}")));
         assert_eq!((&resized.inputs, resized.seed), (&whole.inputs, whole.seed), "{story}");
         let [whole, resized, reseeded] = [whole, resized, decode("&seed=99")].map(|it| open(&it));
-        let shown = |session: &Session| (session.focus().to_owned(), session.node_place(N1));
+        let shown = |session: &Session| {
+            (session.story().focus().to_owned(), session.timeline().node_place(N1))
+        };
         assert_eq!(shown(&resized), (String::new(), None), "{story}");
         assert_ne!(shown(&whole), shown(&resized), "{story}");
         assert_eq!(shown(&whole), shown(&reseeded), "{story}");
@@ -311,8 +325,9 @@ fn no_view_of_a_sandbox_draws_a_spare_or_leaves_the_stage() {
     let mut flaws = Vec::new();
     for (protocol, count) in PROTOCOLS.into_iter().zip([4, 0, 10]) {
         let mut session = sandbox(protocol, 100);
-        let views: Vec<String> = session.focuses().iter().map(|it| it.0.into()).collect();
-        let spares = session.absent_nodes();
+        let views: Vec<String> =
+            describe::focuses(session.timeline()).iter().map(|it| it.0.into()).collect();
+        let spares = session.timeline().absent_nodes();
         assert!(views.len() > 1 && spares.len() == count, "{protocol}");
         let cut = Input::cut(&[vec![N1, NodeId(2)]]);
         for input in [Input::request(N1, None), cut, Input::Crash { node: N1 }, Input::Heal] {
@@ -320,8 +335,12 @@ fn no_view_of_a_sandbox_draws_a_spare_or_leaves_the_stage() {
             after(&mut session, 400);
             for (view, size) in views.iter().flat_map(|view| STAGES.map(|size| (view, size))) {
                 session.set_focus(view);
-                let place = format!("{protocol} “{view}” at {}, {}", session.moment().time, size.x);
-                let stray = strays(&session.picture(size), &spares).pop();
+                let place = format!(
+                    "{protocol} “{view}” at {}, {}",
+                    session.timeline().moment().time,
+                    size.x
+                );
+                let stray = strays(&describe::picture(&session, size), &spares).pop();
                 flaws.extend(stray.map(|shape| format!("{place}: {shape}")));
             }
         }

@@ -3,8 +3,8 @@
 use super::explanations::{explained, playground};
 use crate::library::pictures::{STAGES, go_to, picture_at, texts};
 use crate::library::stories_in_motion::story;
-use faultline_lab::Time;
 use faultline_lab::picture::{Picture, Subject};
+use faultline_lab::{DisplayState, Time, describe};
 use serde_json::json;
 
 fn premise(picture: &Picture) -> String {
@@ -31,10 +31,11 @@ fn without_a_story_a_violation_is_drawn_with_the_broken_rule_and_the_tally() {
 fn a_violation_takes_the_line_of_the_premise_unless_both_have_space() {
     let mut session = story("raft", "forgotten-vote");
     let [wide, _, narrow] = STAGES;
-    assert!(premise(&session.picture(narrow)).contains("roken"));
-    let last = session.story().and_then(|it| it.moments.last().copied()).expect("it has steps");
+    assert!(premise(&describe::picture(&session, narrow)).contains("roken"));
+    let last =
+        session.story().view().and_then(|it| it.moments.last().copied()).expect("it has steps");
     go_to(&mut session, last);
-    let pictures = [wide, narrow].map(|size| session.picture(size));
+    let pictures = [wide, narrow].map(|size| describe::picture(&session, size));
     assert_eq!(pictures.each_ref().map(|it| premise(it).contains("roken")), [true, false]);
     assert!(pictures.iter().all(|it| !texts(it, |it| it == Subject::Violation).is_empty()));
 }
@@ -42,9 +43,9 @@ fn a_violation_takes_the_line_of_the_premise_unless_both_have_space() {
 #[test]
 fn the_premise_of_a_story_stays_beside_its_tally() {
     let mut session = story("pbft", "small-quorums");
-    let second = session.story().map(|it| it.moments[1]).expect("it has steps");
+    let second = session.story().view().map(|it| it.moments[1]).expect("it has steps");
     go_to(&mut session, second);
-    let picture = session.picture(STAGES[0]);
+    let picture = describe::picture(&session, STAGES[0]);
     assert!(premise(&picture).contains("roken"));
     assert!(texts(&picture, |it| it == Subject::Figure).iter().any(|it| it.contains("2 of 4")));
 }
@@ -53,7 +54,7 @@ fn the_premise_of_a_story_stays_beside_its_tally() {
 fn the_status_line_of_a_step_on_a_graph_is_not_about_a_message_that_has_gone() {
     let mut session = story("raft", "one-change-after-another");
     go_to(&mut session, Time(320_800));
-    let arrival = session.sentence().expect("a vote has arrived");
+    let arrival = describe::sentence(&session).expect("a vote has arrived");
     assert!(arrival.time > Time(311_000) && arrival.text.contains("RequestVote"), "{arrival:?}");
-    assert_ne!(session.status_line(), Some(arrival));
+    assert_ne!(describe::status_line(&session, &DisplayState::default()), Some(arrival));
 }

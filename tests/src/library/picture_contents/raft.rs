@@ -5,7 +5,7 @@ use crate::library::pictures::{go_to, picture_at, texts};
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
 use faultline_lab::picture::{Picture, Point, Rect, Shape, Subject};
-use faultline_lab::{Scenario, library_scenario};
+use faultline_lab::{Scenario, describe, library_scenario};
 use serde_json::json;
 
 fn in_row(picture: &Picture, node: u32) -> Vec<&str> {
@@ -163,7 +163,7 @@ fn the_time_between_two_leaders_is_measured() {
     let mut session = open(&library_scenario("raft", "removed-disrupts").expect("it is there"));
     session.set_focus("timeline");
     go_to(&mut session, Time(480_000));
-    let picture = session.picture(Point::new(900.0, 520.0));
+    let picture = describe::picture(&session, Point::new(900.0, 520.0));
     assert!(in_figure(&picture).contains(&"no leader for 163 ms"));
 }
 
@@ -297,7 +297,7 @@ fn a_leader_keeps_its_bar_however_often_another_server_asks_for_votes() {
     scenario.steps.clear();
     let mut session = open(&scenario);
     go_to(&mut session, Time(60_000_000));
-    let picture = session.picture(Point::new(900.0, 520.0));
+    let picture = describe::picture(&session, Point::new(900.0, 520.0));
     assert!(in_row(&picture, 0).contains(&"leader, term 1"), "{:?}", in_row(&picture, 0));
 }
 
@@ -317,7 +317,8 @@ fn a_lease_ends_before_the_promises_unless_a_clock_is_wrong() {
 fn every_focus_draws_a_run_with_every_kind_of_fault() {
     for story in ["all-at-once", "lease-slow-clock"] {
         let scenario = library_scenario("raft", story).expect("it is there");
-        let focuses: Vec<String> = open(&scenario).focuses().iter().map(|it| it.0.into()).collect();
+        let focuses: Vec<String> =
+            describe::focuses(open(&scenario).timeline()).iter().map(|it| it.0.into()).collect();
         assert!(focuses.len() > 1);
         for focus in focuses {
             let mut written = serde_json::to_value(&scenario).expect("it can be written");
@@ -326,7 +327,7 @@ fn every_focus_draws_a_run_with_every_kind_of_fault() {
                 open(&serde_json::from_value::<Scenario>(written).expect("it is sound"));
             for time_us in (0..2_000_000).step_by(330_000) {
                 go_to(&mut session, Time(time_us));
-                let picture = session.picture(Point::new(900.0, 520.0));
+                let picture = describe::picture(&session, Point::new(900.0, 520.0));
                 let all = texts(&picture, |_| true);
                 let is_unwritten = |text: &&str| text.contains("-picture-") || text.contains('{');
                 assert!(all.contains(&"n1") && !all.iter().any(is_unwritten), "{focus}: {all:?}");
@@ -374,7 +375,7 @@ fn a_crashed_server_shows_the_write_on_its_disk() {
 fn lanes_show_the_copies_from_which_reads_are_answered() {
     let mut session = open(&library_scenario("raft", "stale-leader-answers").expect("it is there"));
     go_to(&mut session, Time(752_000));
-    let picture = session.picture(Point::new(940.0, 560.0));
+    let picture = describe::picture(&session, Point::new(940.0, 560.0));
     assert!(has(&on_card(&picture, 0), &["its copy", "x\u{a0}=\u{a0}1"]));
     assert!(has(&on_card(&picture, 3), &["its copy", "x\u{a0}=\u{a0}2"]));
 }

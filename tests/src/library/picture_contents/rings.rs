@@ -6,7 +6,7 @@ use crate::support::random_commands::{apply, open};
 use faultline_kernel::{NodeId, Time};
 use faultline_lab::picture::Figures;
 use faultline_lab::picture::{Picture, Point, Rect, Shape, Subject};
-use faultline_lab::{Command, Scenario};
+use faultline_lab::{Command, DisplayState, Scenario, describe};
 use std::collections::BTreeSet;
 
 fn in_figure(picture: &Picture) -> Vec<&str> {
@@ -150,7 +150,10 @@ fn the_tables_of_ring_and_tree_say_who_owns_a_key_and_which_block_follows_which(
         let mut session = open(&Scenario { steps: Vec::new(), ..scenario });
         apply(&mut session, Command::RunTo(Time(200_000)));
         let table: Vec<String> =
-            session.figure_table(Figures::ALL).iter().map(|row| row.join("|")).collect();
+            describe::figure_table(&session, &DisplayState::default(), Figures::ALL)
+                .iter()
+                .map(|row| row.join("|"))
+                .collect();
         assert!(table.iter().any(|row| row.starts_with(start) && row.ends_with(end)), "{table:?}");
     }
 }

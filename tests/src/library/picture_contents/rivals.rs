@@ -4,7 +4,7 @@ use crate::library::pictures::{go_to, picture_at, texts};
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
 use faultline_lab::picture::{Colour, Picture, Point, Rect, Shape, Subject};
-use faultline_lab::{Scenario, library_scenario, playground};
+use faultline_lab::{Scenario, describe, library_scenario, playground};
 use serde_json::{Value, json};
 
 const LAPTOP: Point = Point::new(900.0, 520.0);
@@ -33,7 +33,7 @@ fn shown(scenario: &Scenario, view: &str, time_ms: u64, size: Point) -> Picture 
     let mut session = open(scenario);
     session.set_focus(view);
     go_to(&mut session, Time(time_ms * 1_000));
-    session.picture(size)
+    describe::picture(&session, size)
 }
 
 fn raft(view: &str, time_ms: u64) -> Picture {
@@ -113,10 +113,10 @@ fn the_no_op_has_its_name_and_is_found_by_its_former_one() {
         let mut session = open(&two_leaders(&steps));
         session.tell_story();
         go_to(&mut session, Time(100_000));
-        let picture = session.picture(LAPTOP);
+        let picture = describe::picture(&session, LAPTOP);
         assert_eq!(boxes(&picture, "no-op").len(), 5);
         assert!(picture.marks.iter().any(|mark| mark.subject == Subject::Pointer));
-        assert_eq!(session.target_warnings(LAPTOP), [""; 0]);
+        assert_eq!(describe::target_warnings(&session, LAPTOP), [""; 0]);
     }
 }
 
@@ -192,7 +192,8 @@ fn idle_proposers_leave_their_lanes_to_acceptors() {
 fn the_sentence_about_a_choice_counts_the_acceptors_that_it_points_at() {
     let mut session = open(&library_scenario("paxos", "playground").expect("it is there"));
     go_to(&mut session, Time(90_000));
-    let sentences = playground::narration_of(&session).expect("it has a playground").sentences;
+    let sentences =
+        playground::narration_of(&session, None).expect("it has a playground").sentences;
     let chosen = sentences.iter().find(|sentence| sentence.id == "chosen").expect("it is said");
     assert!(chosen.text.contains("3 of the 3 acceptors"), "{}", chosen.text);
     assert_eq!(chosen.nodes.len(), 3);

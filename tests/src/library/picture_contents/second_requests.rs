@@ -3,8 +3,8 @@
 use crate::library::pictures::{go_to, texts};
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
-use faultline_lab::library_scenario;
 use faultline_lab::picture::{Point, Subject};
+use faultline_lab::{describe, library_scenario};
 use serde_json::json;
 
 #[test]
@@ -26,7 +26,7 @@ fn a_node_that_misses_a_request_no_longer_shows_its_earlier_outcome() {
         session.set_focus(view);
         let is_shown = [105_000, 250_000].map(|time| {
             go_to(&mut session, Time(time));
-            let picture = session.picture(Point::new(900.0, 520.0));
+            let picture = describe::picture(&session, Point::new(900.0, 520.0));
             texts(&picture, |it| it == Subject::Node(NodeId(1))).concat().contains(outcome)
         });
         assert_eq!(is_shown, [true, false], "{protocol}");

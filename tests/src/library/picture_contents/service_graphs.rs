@@ -1,10 +1,10 @@
 //! The graphs of services say what each node has, whom it waits for, and what came of it.
 
-use crate::library::pictures::{STAGES, go_to, texts};
+use crate::library::pictures::{STAGES, go_to, pointing, texts};
 use crate::support::random_commands::{apply, open};
 use faultline_kernel::{Span, Time};
-use faultline_lab::picture::Subject;
-use faultline_lab::{Command, Input, NodeId, Session, library_scenario, playground};
+use faultline_lab::picture::{Figures, Subject};
+use faultline_lab::{Command, Input, NodeId, Session, describe, library_scenario, playground};
 use serde_json::{Value, json};
 
 /// A playground whose first request is done.
@@ -15,8 +15,8 @@ fn playground(protocol: &str) -> Session {
 }
 
 fn wait(session: &mut Session, milliseconds: u64) {
-    go_to(session, session.moment().time + Span::millis(milliseconds));
-    playground::point_at_narration(session).expect("it is a playground");
+    go_to(session, session.timeline().moment().time + Span::millis(milliseconds));
+    playground::narration_of(session, None).expect("it is a playground");
 }
 
 fn ask(session: &mut Session, node: u32, request: Value) {
@@ -25,7 +25,7 @@ fn ask(session: &mut Session, node: u32, request: Value) {
 
 #[track_caller]
 fn assert_shows(session: &Session, node: u32, wanted: &str) {
-    let picture = session.picture(STAGES[0]);
+    let picture = describe::picture_with(session, &pointing(session), Figures::ALL, STAGES[0]);
     let shown = texts(&picture, |subject| subject == Subject::Node(NodeId(node))).join(" ");
     assert!(shown.contains(wanted), "“{wanted}” is not in “{shown}”");
 }
@@ -39,7 +39,11 @@ fn no_retry_is_announced_for_a_dead_letter() {
     for wanted in ["gives up in", "dead letters A2"] {
         wait(&mut session, 200);
         assert_shows(&session, 1, wanted);
-        let all = texts(&session.picture(STAGES[0]), |_| true).join(" ");
+        let all = texts(
+            &describe::picture_with(&session, &pointing(&session), Figures::ALL, STAGES[0]),
+            |_| true,
+        )
+        .join(" ");
         assert!(!all.contains("retry") && !all.contains("tries again"), "{all}");
     }
 }
@@ -50,7 +54,7 @@ fn the_mailbox_gives_its_reason_only_after_the_question() {
         let mut session = open(&library_scenario("supervision", "mailbox").expect("it is there"));
         session.tell_story();
         go_to(&mut session, Time(time_us));
-        texts(&session.picture(STAGES[0]), |_| true).join(" ")
+        texts(&describe::picture(&session, STAGES[0]), |_| true).join(" ")
     };
     for before in [208_000, 225_000].map(shown) {
         assert!(before.contains("Mailbox"), "{before}");
@@ -94,7 +98,10 @@ fn a_restarted_node_does_not_report_what_it_did_before_its_crash() {
 #[test]
 fn the_legend_says_what_arrows_without_words_mean() {
     let legend = |protocol| {
-        texts(&playground(protocol).picture(STAGES[0]), |it| it == Subject::Legend).join(", ")
+        let session = playground(protocol);
+        let picture =
+            describe::picture_with(&session, &pointing(&session), Figures::ALL, STAGES[0]);
+        texts(&picture, |it| it == Subject::Legend).join(", ")
     };
     for (protocol, wanted) in [
         ("chain", "passes writes on"),
@@ -114,7 +121,7 @@ fn only_the_smaller_side_is_called_cut_off() {
     let mut session = playground("echo");
     apply(&mut session, Command::Intervene(Input::cut(&[vec![NodeId(2)]])));
     wait(&mut session, 10);
-    let picture = session.picture(STAGES[0]);
+    let picture = describe::picture_with(&session, &pointing(&session), Figures::ALL, STAGES[0]);
     let mut headings = texts(&picture, |it| it == Subject::Partition);
     headings.retain(|text| text.starts_with("cut off"));
     assert_eq!(headings, ["cut off from the other 2"]);
@@ -123,7 +130,7 @@ fn only_the_smaller_side_is_called_cut_off() {
 #[test]
 fn the_message_that_a_fault_has_stopped_stays_marked_until_the_repair() {
     let losses = |session: &Session| {
-        let picture = session.picture(STAGES[0]);
+        let picture = describe::picture_with(session, &pointing(session), Figures::ALL, STAGES[0]);
         let on_links = texts(&picture, |it| matches!(it, Subject::Link(..))).join(" ");
         on_links.replace("waits for a reply", "").replace("link cut", "").trim().to_owned()
     };
@@ -155,7 +162,7 @@ fn a_cut_is_explained_before_the_general_rule() {
     apply(&mut session, Command::Intervene(cut));
     wait(&mut session, 10);
     let explanation =
-        playground::narration_of(&session).and_then(|narration| narration.explanation);
+        playground::narration_of(&session, None).and_then(|narration| narration.explanation);
     assert_eq!(explanation.map(|sentence| sentence.id), Some("cut-loses-messages"));
 }
 
@@ -173,7 +180,8 @@ fn at_most_two_labels_say_that_a_call_gets_no_reply() {
     for _ in 0..8 {
         wait(&mut session, 70);
         for stage in STAGES {
-            let picture = session.picture(stage);
+            let picture =
+                describe::picture_with(&session, &pointing(&session), Figures::ALL, stage);
             let mut labels = texts(&picture, |it| it != Subject::Legend);
             labels.retain(|text| ["repl", "answer", "wait"].iter().any(|it| text.contains(it)));
             assert!((1..=2).contains(&labels.len()), "{:?}", texts(&picture, |_| true));
@@ -185,7 +193,7 @@ fn at_most_two_labels_say_that_a_call_gets_no_reply() {
 fn the_retries_of_a_call_stand_beside_the_graph() {
     let mut session = unanswered_call();
     wait(&mut session, 350);
-    let picture = session.picture(STAGES[0]);
+    let picture = describe::picture_with(&session, &pointing(&session), Figures::ALL, STAGES[0]);
     let has_lane = |node| picture.marks.iter().any(|it| it.subject == Subject::InFigure(node));
     assert!(has_lane(NodeId(0)) && has_lane(NodeId(1)));
     assert!(

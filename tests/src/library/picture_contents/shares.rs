@@ -5,7 +5,7 @@ use crate::library::pictures::{go_to, picture_at, texts};
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
 use faultline_lab::picture::{Colour, Picture, Point, Shape, Subject};
-use faultline_lab::{Scenario, library_scenario};
+use faultline_lab::{Scenario, describe, library_scenario, saved};
 
 fn of_node(picture: &Picture, number: u32) -> Vec<&str> {
     texts(picture, |it| it == Subject::InFigure(NodeId(number - 1)))
@@ -116,14 +116,14 @@ fn the_overview_of_a_balancer_has_the_waiting_times() {
     go_to(&mut session, Time(1_000_000));
     let mut has = |focus, start| {
         session.set_focus(focus);
-        let picture = session.picture(Point::new(900.0, 520.0));
+        let picture = describe::picture(&session, Point::new(900.0, 520.0));
         texts(&picture, |_| true).iter().any(|text| text.starts_with(start))
     };
     assert!(
         has("overview", "median") && has("overview", "the work alone") && !has("queues", "median")
     );
     assert!(!has("no such focus", "median"), "an unknown focus changes nothing");
-    assert_eq!(session.scenario().staging.focus(), "queues");
+    assert_eq!(saved::scenario(session.timeline()).staging.focus(), "queues");
 }
 
 fn on_link(picture: &Picture, from: u32, to: u32) -> Vec<&str> {

@@ -7,7 +7,9 @@ use faultline_kernel::Time;
 use faultline_lab::drawing::{PictureKind, Still, Style, Theme};
 use faultline_lab::picture::{Colour, Picture, Point, Rect, Shape, Subject};
 use faultline_lab::swarm::SwarmSession;
-use faultline_lab::{Command, MarkLevel, Scenario, library_scenario, space_time, why};
+use faultline_lab::{
+    Command, DisplayState, MarkLevel, Scenario, describe, library_scenario, space_time, why,
+};
 
 const LAPTOP: Point = Point::new(900.0, 520.0);
 /// The protocols whose space-time diagrams are checked. Each diagram plays its run anew.
@@ -77,7 +79,7 @@ fn a_lost_message_ends_in_a_cross_that_is_on_no_lane() {
         session.tell_story();
         let Some(step) = scenario.steps.last() else { continue };
         go_to(&mut session, step.at_us);
-        let stage = session.picture(LAPTOP);
+        let stage = describe::picture(&session, LAPTOP);
         if stage.has_lanes {
             on_stage += crosses(&stage).len();
             assert_eq!(crosses_on_lanes(&stage), [], "{id}");
@@ -129,7 +131,8 @@ fn in_a_sequence_diagram_lost_messages_end_at_the_wall_and_a_new_leader_has_a_cr
     go_to(&mut session, Time(700_000));
     let marks = space_time::since(&session, Time::ZERO).marks;
     let election = marks.iter().rfind(|mark| mark.kind == Some(MarkLevel::Leadership));
-    let explanation = why::explanation_of(&session, election.map(|mark| mark.event));
+    let explanation =
+        why::explanation_of(&session, &DisplayState::default(), election.map(|mark| mark.event));
     let picture = why::sequence_diagram(&session, &explanation, LAPTOP).picture;
     let Some(Shape::Path(wall, _)) = picture.marks[0].shapes.last() else { panic!("no wall") };
     let offsets: Vec<f32> = crosses(&picture).iter().map(|it| it.centre().y - wall[0].y).collect();
@@ -142,7 +145,7 @@ fn a_grid_has_dashed_cells_only_for_what_is_not_committed() {
     let dashed_cells = |story: &str, time_us: u64| {
         let mut session = open(&library_scenario("raft", story).expect("it is there"));
         go_to(&mut session, Time(time_us));
-        let picture = session.picture(LAPTOP);
+        let picture = describe::picture(&session, LAPTOP);
         let rows = picture.marks.iter().filter(|it| matches!(it.subject, Subject::InFigure(_)));
         rows.filter(|it| matches!(it.shapes[..], [Shape::Box(.., paint), ..] if paint.is_dashed))
             .count()

@@ -4,7 +4,7 @@ use crate::library::pictures::{go_to, texts};
 use crate::support::random_commands::open;
 use faultline_kernel::Time;
 use faultline_lab::picture::{Picture, Point, Shape, Subject};
-use faultline_lab::{Scenario, library_scenario};
+use faultline_lab::{Scenario, describe, library_scenario};
 use serde_json::json;
 
 /// The usual picture of a story at a step that points at these targets.
@@ -17,7 +17,7 @@ fn pointed(protocol: &str, story: &str, time_us: u64, on: &[&str]) -> Picture {
     let mut session = open(&scenario);
     session.tell_story();
     go_to(&mut session, Time(time_us));
-    session.picture(Point::new(1_000.0, 620.0))
+    describe::picture(&session, Point::new(1_000.0, 620.0))
 }
 
 fn on_links(picture: &Picture) -> Vec<&str> {
@@ -116,7 +116,7 @@ fn below_a_table_one_line_has_the_crashed_nodes_that_have_no_row() {
     let mut session = open(&scenario);
     session.tell_story();
     go_to(&mut session, scenario.steps.last().expect("it has steps").at_us);
-    let picture = session.picture(Point::new(1_000.0, 620.0));
+    let picture = describe::picture(&session, Point::new(1_000.0, 620.0));
     assert_eq!(texts(&picture, |it| matches!(it, Subject::Node(_))), [""; 0]);
     let all = texts(&picture, |_| true);
     let line = all.iter().find(|it| it.starts_with("Crashed: ")).expect("it is there");

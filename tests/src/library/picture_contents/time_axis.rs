@@ -3,8 +3,8 @@
 use crate::library::pictures::{go_to, picture_at, text_flaws, texts};
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
-use faultline_lab::Scenario;
 use faultline_lab::picture::{Paint, Picture, Point, Rect, Shape, Subject};
+use faultline_lab::{Scenario, describe};
 use serde_json::{Value, json};
 
 /// A run of `clocks` with these inputs and steps at a time.
@@ -16,7 +16,7 @@ fn picture(inputs: &Value, steps: &Value, time_us: u64) -> Picture {
     let mut session = open(&Scenario::from_json(&scenario.to_string()).expect("it is sound"));
     session.tell_story();
     go_to(&mut session, Time(time_us));
-    session.picture(Point::new(900.0, 520.0))
+    describe::picture(&session, Point::new(900.0, 520.0))
 }
 
 fn post(at_us: u64, text: &str) -> Value {
@@ -100,7 +100,7 @@ fn two_lines_in_a_bar_stay_apart_in_a_magnified_picture() {
     session.tell_story();
     for step in &story.steps {
         go_to(&mut session, step.at_us);
-        assert_eq!(text_flaws(&session.picture(Point::new(1_300.0, 780.0))), [""; 0]);
+        assert_eq!(text_flaws(&describe::picture(&session, Point::new(1_300.0, 780.0))), [""; 0]);
     }
 }
 

@@ -4,7 +4,7 @@ use crate::library::pictures::{go_to, picture_at, texts};
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
 use faultline_lab::picture::{Picture, Point, Shape, Subject};
-use faultline_lab::{Scenario, library_scenario};
+use faultline_lab::{Scenario, describe, library_scenario};
 use serde_json::json;
 
 fn card(picture: &Picture, number: u32) -> Vec<&str> {
@@ -168,7 +168,7 @@ fn the_table_of_reports_is_that_of_the_lieutenant_in_the_subject() {
     let mut session = open(&Scenario::from_value(&written).expect("it is sound"));
     session.tell_story();
     go_to(&mut session, Time(240_000));
-    let picture = session.picture(Point::new(900.0, 520.0));
+    let picture = describe::picture(&session, Point::new(900.0, 520.0));
     assert!(figure(&picture).iter().any(|text| text.starts_with("Finn attacks, after")));
     assert_has(&row(&picture, 2), &["Ben said"]);
     assert!(row(&picture, 6).is_empty());

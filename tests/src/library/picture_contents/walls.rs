@@ -5,7 +5,7 @@ use crate::library::playgrounds::still_nodes::wall_flaws;
 use crate::support::random_commands::{apply, open};
 use faultline_kernel::{NodeId, Time};
 use faultline_lab::picture::{Picture, Point, partition};
-use faultline_lab::{Command, Input, Scenario, Session, library_scenario};
+use faultline_lab::{Command, Input, Scenario, Session, describe, library_scenario, saved};
 use serde_json::json;
 
 fn run_of(protocol: &str, knob: &str, nodes: u32) -> Session {
@@ -19,7 +19,7 @@ fn run_of(protocol: &str, knob: &str, nodes: u32) -> Session {
 
 fn after(session: &mut Session, input: Input) -> Picture {
     apply(session, Command::Intervene(input));
-    session.picture(STAGES[0])
+    describe::picture(session, STAGES[0])
 }
 
 #[test]
@@ -32,7 +32,7 @@ fn a_wall_lies_where_the_stroke_was_among_few_and_many_nodes() {
     ];
     for (nodes, tolerance) in [(30, 70.0), (1_000, 15.0)] {
         let mut session = run_of("rumour", "nodes", nodes);
-        let before = session.picture(STAGES[0]);
+        let before = describe::picture(&session, STAGES[0]);
         for distance in strokes {
             let mut sides = vec![Vec::new(); 2];
             for (node, outline, _) in outlines(&before) {
@@ -56,13 +56,14 @@ fn interleaved_sides_move_apart_only_if_they_were_named_and_stay_there_when_they
     let ids = |indexes: &[u32]| Vec::from_iter(indexes.iter().copied().map(NodeId));
     let interleaved = vec![ids(&[0, 2]), ids(&[1, 3, 4])];
     let mut session = run_of("raft", "servers", 5);
-    let ring = session.picture(STAGES[0]);
+    let ring = describe::picture(&session, STAGES[0]);
     let drawn = after(&mut session, Input::cut(&partition::in_place(&ring, interleaved.clone())));
     assert_eq!(outlines(&drawn), outlines(&ring));
-    let mut shared =
-        open(&Scenario::from_json(&session.scenario().to_json()).expect("it is sound"));
+    let mut shared = open(
+        &Scenario::from_json(&saved::scenario(session.timeline()).to_json()).expect("it is sound"),
+    );
     apply(&mut shared, Command::RunTo(Time(1_000)));
-    let shared = shared.picture(STAGES[0]);
+    let shared = describe::picture(&shared, STAGES[0]);
     assert_eq!((outlines(&shared), shared.sides), (outlines(&ring), drawn.sides));
 
     let named = after(&mut session, Input::cut(&interleaved));

@@ -5,7 +5,7 @@ use crate::parallel::for_each_on_all_cores;
 use crate::support::random_commands::settle;
 use crate::support::reading::at_step;
 use faultline_lab::playground::{self, ControlChange, began_in_playground, carried};
-use faultline_lab::{Command, Input, NodeId, Scenario, Session, Span};
+use faultline_lab::{Command, Input, NodeId, Scenario, Session, Span, describe};
 use faultline_lab::{library, library_scenario, link};
 
 /// By day, one in so many runs is tried.
@@ -18,18 +18,29 @@ fn apply(session: &mut Session, command: Command) {
 
 /// Opens the run by its link, as the page does.
 fn carry(origin: &Session) -> Session {
-    let name = (origin.protocol(), origin.title());
+    let name = (origin.timeline().protocol(), origin.timeline().title());
     let scenario = link::decode(&link::encode(&carried(origin)));
     let mut run = Session::open(scenario.unwrap_or_else(|it| panic!("{name:?}: {it}"))).unwrap();
     run.tell_story();
     settle(&mut run);
     run.inherit_undo(origin);
     let past = |it: &Session| {
-        Vec::from_iter(it.events(0..it.moment().events).into_iter().map(|row| row.text))
+        Vec::from_iter(
+            describe::events(it.timeline(), 0..it.timeline().moment().events)
+                .into_iter()
+                .map(|row| row.text),
+        )
     };
-    assert_eq!((run.moment(), past(&run)), (origin.moment(), past(origin)), "{name:?}");
-    assert!(!run.has_story() && !began_in_playground(run.opened_scenario()), "{name:?}");
-    assert_eq!(run.notice(), None, "{name:?}");
+    assert_eq!(
+        (run.timeline().moment(), past(&run)),
+        (origin.timeline().moment(), past(origin)),
+        "{name:?}"
+    );
+    assert!(
+        !run.story().is_told() && !began_in_playground(run.timeline().opened_scenario()),
+        "{name:?}"
+    );
+    assert_eq!(run.timeline().notice(), None, "{name:?}");
     run
 }
 
@@ -37,9 +48,12 @@ fn check(story: &Scenario) {
     let name = (&story.protocol, &story.title);
     let mut origin = at_step(story, story.steps.len() / 2);
     let mut run = carry(&origin);
-    let later = run.moment().time + Span::millis(20);
+    let later = run.timeline().moment().time + Span::millis(20);
     apply(&mut run, Command::RunTo(later));
-    assert!(!run.ended() && !run.shown_world().has_stopped_timers(), "{name:?}");
+    assert!(
+        !run.story().run_has_ended() && !run.timeline().shown_world().has_stopped_timers(),
+        "{name:?}"
+    );
     for control in playground::controls_of(&run) {
         let value = if control.row.value < control.row.max {
             control.row.value + 1
@@ -54,18 +68,26 @@ fn check(story: &Scenario) {
             let mut replay = Session::open(*replay).unwrap();
             settle(&mut replay);
             apply(&mut replay, Command::RunTo(later));
-            assert!(!replay.shown_world().has_stopped_timers(), "{name:?}: {}", control.id);
+            assert!(
+                !replay.timeline().shown_world().has_stopped_timers(),
+                "{name:?}: {}",
+                control.id
+            );
         }
     }
-    for button in playground::narration_of(&run).unwrap().buttons {
+    for button in playground::narration_of(&run, None).unwrap().buttons {
         apply(&mut run, Command::Intervene(button.input));
     }
-    if origin.task().is_none() {
-        let before = origin.moment();
+    if origin.story().task().is_none() {
+        let before = origin.timeline().moment();
         apply(&mut origin, Command::Intervene(Input::Crash { node: NodeId(0) }));
         let mut run = carry(&origin);
         apply(&mut run, Command::Undo);
-        assert_eq!((run.moment(), run.can_undo()), (before, false), "{name:?}");
+        assert_eq!(
+            (run.timeline().moment(), run.timeline().can_undo()),
+            (before, false),
+            "{name:?}"
+        );
     }
 }
 

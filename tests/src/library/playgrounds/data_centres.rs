@@ -1,16 +1,16 @@
 //! Data centres and links as their cards change them, and the waits that clients show.
 
 use super::check_each;
-use crate::library::pictures::{STAGES, go_to, shape_flaws, text_flaws};
+use crate::library::pictures::{STAGES, go_to, pointing, shape_flaws, text_flaws};
 use faultline_lab::data_centres::{list, move_node, remove_all, set_distances};
 use faultline_lab::link_form::{
     self, MessageScope, Override, latency_text, read_latency, read_loss,
 };
-use faultline_lab::picture::{Picture, Point, Shape, Subject};
+use faultline_lab::picture::{Figures, Picture, Point, Shape, Subject};
 use faultline_lab::playground::{self, ControlChange, keeping_settings};
 use faultline_lab::{
-    Command, Input, NodeId, Scenario, Session, Span, library_scenario, link, script, settings,
-    writing,
+    Command, DisplayState, Input, NodeId, Scenario, Session, Span, describe, library_scenario,
+    link, saved, script, settings, writing,
 };
 
 const WIDE: Point = Point::new(960.0, 600.0);
@@ -22,7 +22,7 @@ fn open(scenario: Scenario) -> Session {
 }
 
 fn wait(session: &mut Session, ms: u64) {
-    go_to(session, session.moment().time + Span::millis(ms));
+    go_to(session, session.timeline().moment().time + Span::millis(ms));
 }
 
 fn act(session: &mut Session, inputs: impl FnOnce(&Session) -> Vec<Input>) {
@@ -37,9 +37,10 @@ fn texts(picture: &Picture, is_wanted: fn(Subject) -> bool) -> String {
     Vec::from_iter(shapes.filter_map(text)).join(" ").replace('\u{a0}', " ")
 }
 
-fn clients(session: &mut Session) -> String {
-    playground::point_at_narration(session);
-    texts(&session.picture(WIDE), |it| matches!(it, Subject::Client(_)))
+fn clients(session: &Session) -> String {
+    texts(&describe::picture_with(session, &pointing(session), Figures::ALL, WIDE), |it| {
+        matches!(it, Subject::Client(_))
+    })
 }
 
 fn latency(session: &Session, from: u32, to: u32) -> String {
@@ -67,7 +68,7 @@ fn a_write_waits_for_the_nearest_majority() {
         wait(&mut session, 300);
         act(&mut session, |_| vec![Input::request(NodeId(0), None)]);
         wait(&mut session, 1_000);
-        let shown = clients(&mut session);
+        let shown = clients(&session);
         let number = shown.split_once("done in ").and_then(|it| it.1.strip_suffix(" ms"));
         assert!(wait_ms.contains(&number.expect(&shown).parse::<f64>().expect(&shown)), "{shown}");
     }
@@ -94,8 +95,9 @@ fn each_action_is_one_line_of_the_journal_and_one_undo() {
         "You put all nodes back into one network.",
     ];
     for count in (0..=lines.len()).rev() {
-        let now =
-            playground::journal_of(&session).into_iter().filter(|it| it.moment.time.0 >= 300_000);
+        let now = playground::journal_of(&session, &DisplayState::default())
+            .into_iter()
+            .filter(|it| it.moment.time.0 >= 300_000);
         assert_eq!(Vec::from_iter(now.map(|it| it.text.replace('\u{a0}', " "))), lines[..count]);
         session.apply(Command::Undo).expect("it can be undone");
         while session.work(100_000) {}
@@ -108,7 +110,9 @@ fn raft_elects_a_leader_across_three_data_centres() {
     act(&mut session, |it| move_node(it, NodeId(0), None));
     act(&mut session, |_| vec![Input::Crash { node: NodeId(0) }]);
     wait(&mut session, 3_000);
-    assert!(session.scene().nodes[1..].iter().any(|node| node.role.id == "leader"));
+    assert!(
+        describe::scene(session.timeline()).nodes[1..].iter().any(|node| node.role.id == "leader")
+    );
 }
 
 #[test]
@@ -135,7 +139,7 @@ fn they_survive_the_slider_a_link_a_script_and_a_new_start() {
     }
     let start = library_scenario("raft", "sandbox").expect("it exists");
     for scenario in [
-        link::decode(&session.fragment()).expect("it is a link"),
+        link::decode(&saved::fragment(session.timeline())).expect("it is a link"),
         script::play(&text).into_scenario().expect("it is a script"),
         keeping_settings(&session, &start).expect("they differ"),
     ] {
@@ -203,10 +207,10 @@ fn in_every_playground_each_is_one_area_with_a_distance() {
         let (mut session, mut problems) = (open(start.clone()), Vec::new());
         wait(&mut session, 1);
         act(&mut session, |it| move_node(it, NodeId(0), None));
-        if session.nodes() > 2 {
+        if session.timeline().nodes() > 2 {
             act(&mut session, |it| move_node(it, NodeId(2), Some(2)));
         }
-        for picture in STAGES.map(|size| session.picture(size)) {
+        for picture in STAGES.map(|size| describe::picture(&session, size)) {
             let mut flaws = [text_flaws(&picture), shape_flaws(&picture)].concat();
             let area =
                 |number| picture.marks.iter().find(|it| it.subject == Subject::Centre(number));
@@ -226,18 +230,20 @@ fn in_every_playground_the_readers_client_shows_its_wait() {
     check_each(|start| {
         let mut session = open(start.clone());
         wait(&mut session, 300);
-        let buttons =
-            playground::narration_of(&session).expect("it has a playground").buttons.into_iter();
+        let buttons = playground::narration_of(&session, None)
+            .expect("it has a playground")
+            .buttons
+            .into_iter();
         let request = buttons.map(|it| it.input).find(|it| matches!(it, Input::Request { .. }));
         act(&mut session, |_| vec![request.unwrap_or(Input::request(NodeId(0), None))]);
         let has_wait =
             |text: &str| ["done in ", ", after ", "(at once)"].iter().any(|it| text.contains(it));
         for ms in [500, 2_000, 20_000] {
             wait(&mut session, ms);
-            if has_wait(&clients(&mut session)) {
+            if has_wait(&clients(&session)) {
                 return Vec::new();
             }
         }
-        vec![format!("the clients say “{}”", clients(&mut session))]
+        vec![format!("the clients say “{}”", clients(&session))]
     });
 }

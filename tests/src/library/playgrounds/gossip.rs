@@ -1,12 +1,14 @@
 //! In the playground of gossip, the reader says when and where a rumour starts.
 
-use crate::library::pictures::{go_to, outlines, texts};
+use crate::library::pictures::{go_to, outlines, pointing, texts};
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
 use faultline_lab::course::Progress;
-use faultline_lab::picture::{Point, Rect, Shape, Subject};
+use faultline_lab::picture::{Figures, Point, Rect, Shape, Subject};
 use faultline_lab::playground::{self, Follower, buttons_at, fresh_start, start_scene, with_size};
-use faultline_lab::{Command, Condition, Input, Scenario, Session, library_scenario};
+use faultline_lab::{
+    Command, Condition, DisplayState, Input, Scenario, Session, describe, library_scenario, saved,
+};
 
 const SOURCE: NodeId = NodeId(7);
 
@@ -19,7 +21,7 @@ fn act(session: &mut Session, inputs: Vec<Input>) {
 }
 
 fn spreaders(session: &Session) -> Vec<NodeId> {
-    let nodes = session.scene().nodes.into_iter();
+    let nodes = describe::scene(session.timeline()).nodes.into_iter();
     nodes.filter(|node| node.role.id == "infective").map(|node| node.id).collect()
 }
 
@@ -39,7 +41,7 @@ fn any_node_can_be_the_source_whose_crash_earns_the_goal() {
     go_to(&mut session, Time(300_000));
     act(&mut session, vec![Input::Crash { node: SOURCE }]);
     go_to(&mut session, Time(2_000_000));
-    assert!(Progress::default().note_goal(&session, "lose-origin"));
+    assert!(Progress::default().note_goal(&session, None, "lose-origin"));
 }
 
 #[test]
@@ -48,13 +50,16 @@ fn a_new_rumour_starts_at_the_same_source_and_meets_the_same_faults() {
     go_to(&mut session, Time(2_000_000));
     let cut = Input::cut(std::slice::from_ref(&side));
     act(&mut session, vec![cut, Input::Crash { node: NodeId(2) }]);
-    let tell = playground::narration_of(&session).expect("it is told").buttons.remove(0);
+    let tell = playground::narration_of(&session, None).expect("it is told").buttons.remove(0);
     assert!(tell.starts_afresh);
     let (scenario, faults) = fresh_start(&session);
     let mut again = open(&scenario);
     act(&mut again, [faults, vec![tell.input]].concat());
-    assert_eq!((spreaders(&again), &again.scene().sides[0]), (vec![SOURCE], &side));
-    assert_eq!(again.scene().nodes[2].condition, Condition::Down);
+    assert_eq!(
+        (spreaders(&again), &describe::scene(again.timeline()).sides[0]),
+        (vec![SOURCE], &side)
+    );
+    assert_eq!(describe::scene(again.timeline()).nodes[2].condition, Condition::Down);
 }
 
 #[test]
@@ -66,8 +71,12 @@ fn on_a_phone_a_label_touches_its_node_or_has_a_line_to_it() {
         {
             go_to(&mut session, Time(time));
             act(&mut session, vec![input]);
-            playground::point_at_narration(&mut session);
-            let picture = session.picture(Point::new(390.0, 400.0));
+            let picture = describe::picture_with(
+                &session,
+                &pointing(&session),
+                Figures::ALL,
+                Point::new(390.0, 400.0),
+            );
             let outline = outlines(&picture).iter().find(|it| it.0 == node).expect("it is drawn").1;
             let subjects = [Subject::Pointer, Subject::Node(node)];
             let marks = picture.marks.iter().filter(|mark| subjects.contains(&mark.subject));
@@ -92,7 +101,7 @@ fn on_a_phone_a_label_touches_its_node_or_has_a_line_to_it() {
 
 #[test]
 fn a_swarm_does_not_wait_for_a_button_that_it_lacks() {
-    for scenario in [start(), told().scenario()] {
+    for scenario in [start(), saved::scenario(told().timeline())] {
         let inputs = with_size(&scenario, 10_000).expect("it is allowed").inputs;
         assert!(matches!(&inputs[..], [only] if matches!(only.input, Input::Request { .. })));
     }
@@ -100,16 +109,18 @@ fn a_swarm_does_not_wait_for_a_button_that_it_lacks() {
 
 #[test]
 fn the_axis_of_the_chart_goes_on_to_the_end_of_the_earlier_curve() {
-    let numbers = |session: &Session| -> Vec<u32> {
-        let picture = session.picture(Point::new(900.0, 520.0));
+    let numbers = |session: &Session, display: &DisplayState| -> Vec<u32> {
+        let picture =
+            describe::picture_with(session, display, Figures::ALL, Point::new(900.0, 520.0));
         let all = texts(&picture, |it| it == Subject::Figure);
         all.iter().filter_map(|text| text.parse().ok()).collect()
     };
     let (mut earlier, mut next, mut follower) = (told(), told(), Follower::default());
+    let (mut before, mut after) = (DisplayState::default(), DisplayState::default());
     go_to(&mut earlier, Time(2_000_000));
-    follower.follow(&mut earlier);
+    follower.follow(&mut earlier, &mut before);
     follower.keep_chart(&earlier, "Before".to_owned());
-    follower.follow(&mut next);
+    follower.follow(&mut next, &mut after);
     // The last column is labelled first, with its count and then its round.
-    assert!(numbers(&next).contains(&numbers(&earlier)[1]));
+    assert!(numbers(&next, &after).contains(&numbers(&earlier, &before)[1]));
 }

@@ -7,7 +7,9 @@ use crate::library::pictures::go_to;
 use crate::support::random_commands::open;
 use faultline_kernel::NodeId;
 use faultline_lab::playground::{self, Journal, Remedy, SentenceRow, Tone};
-use faultline_lab::{HeadlessRun, Session, library, library_scenario, protocols, settings};
+use faultline_lab::{
+    DisplayState, HeadlessRun, Session, library, library_scenario, protocols, settings,
+};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 
@@ -63,7 +65,7 @@ fn helps(session: &Session, (sentence, remedy): &(SentenceRow, Remedy)) -> bool 
     let replay =
         settings::with_setting(session, &remedy.row, remedy.value).expect("it was offered");
     let mut run = HeadlessRun::begin(&replay, true).expect("it is sound");
-    run.play_until(session.moment().time);
+    run.play_until(session.timeline().moment().time);
     let sentences = playground::playground_at_end(&run).expect("it has one").sentences;
     let lines = Journal::default().of_run(&run);
     sentences.iter().all(|it| it.phrase.id != Some(sentence.id) && it.tone != Tone::Broken)
@@ -87,9 +89,10 @@ fn every_offered_setting_ends_its_trouble() {
         let (mut untried, mut problems) = (guidance(&start.protocol).remedies, Vec::new());
         for script in scripts(&start.protocol) {
             let mut session = begin(start, &script).expect("its settings exist");
+            let mut display = DisplayState::default();
             for step in &script.steps {
                 let Some(id) = step["says"].as_str() else {
-                    take_step(&mut session, step).expect("it is possible");
+                    take_step(&mut session, &mut display, step).expect("it is possible");
                     continue;
                 };
                 let Some(offer) = offer(&session, id) else { continue };

@@ -5,26 +5,34 @@ use crate::support::random_commands::{self, open};
 use faultline_kernel::{NodeId, Span, Time};
 use faultline_lab::chaos::chaos;
 use faultline_lab::playground::{self, ControlChange, Follower, JournalLine, SentenceRow};
-use faultline_lab::{Command, HeadlessRun, Input, Session, library_scenario, link, settings, why};
+use faultline_lab::{
+    Command, DisplayState, HeadlessRun, Input, Session, describe, library_scenario, link, saved,
+    settings, why,
+};
 
 const N1: NodeId = NodeId(0);
 
 /// A reader who follows a playground as the page does.
 pub(super) struct Reader {
     pub(super) session: Session,
+    pub(super) display: DisplayState,
     pub(super) follower: Follower,
 }
 
 impl Reader {
     pub(super) fn of(protocol: &str) -> Self {
         let start = random_commands::sandbox(protocol);
-        Self { session: open(&start), follower: Follower::default() }
+        Self {
+            session: open(&start),
+            display: DisplayState::default(),
+            follower: Follower::default(),
+        }
     }
 
     fn apply(&mut self, command: Command) -> &mut Self {
         self.session.apply(command).expect("it is possible");
         while self.session.work(100_000) {}
-        self.follower.follow(&mut self.session);
+        self.follower.follow(&mut self.session, &mut self.display);
         self
     }
 
@@ -33,11 +41,14 @@ impl Reader {
     }
 
     pub(super) fn wait(&mut self, milliseconds: u64) -> &mut Self {
-        self.apply(Command::RunTo(self.session.moment().time + Span::millis(milliseconds)))
+        self.apply(Command::RunTo(
+            self.session.timeline().moment().time + Span::millis(milliseconds),
+        ))
     }
 
     pub(super) fn press(&mut self, id: &str) -> &mut Self {
-        let buttons = playground::narration_of(&self.session).expect("it has a playground").buttons;
+        let buttons =
+            playground::narration_of(&self.session, None).expect("it has a playground").buttons;
         self.act(buttons.into_iter().find(|button| button.id == id).expect(id).input)
     }
 
@@ -60,7 +71,10 @@ impl Reader {
     }
 
     pub(super) fn explanation(&mut self) -> SentenceRow {
-        self.follower.follow(&mut self.session).and_then(|it| it.explanation).expect("it has one")
+        self.follower
+            .follow(&mut self.session, &mut self.display)
+            .and_then(|it| it.explanation)
+            .expect("it has one")
     }
 
     #[track_caller]
@@ -71,22 +85,32 @@ impl Reader {
     }
 
     pub(super) fn texts(&self) -> Vec<String> {
-        playground::journal_of(&self.session).into_iter().map(|line| line.text).collect()
+        playground::journal_of(&self.session, &DisplayState::default())
+            .into_iter()
+            .map(|line| line.text)
+            .collect()
     }
 
     #[track_caller]
     pub(super) fn line(&self, part: &str) -> JournalLine {
-        let line =
-            playground::journal_of(&self.session).into_iter().find(|line| line.text.contains(part));
+        let line = playground::journal_of(&self.session, &DisplayState::default())
+            .into_iter()
+            .find(|line| line.text.contains(part));
         line.unwrap_or_else(|| panic!("{part}: {:#?}", self.texts()))
     }
 
     /// Checks that a link gives the same journal and goals, and returns the goals that are reached.
     pub(super) fn share(&mut self) -> Vec<&'static str> {
-        let mut other = open(&link::decode(&self.session.fragment()).expect("it is a link"));
-        go_to(&mut other, self.session.moment().time);
-        let own = self.follower.follow(&mut self.session).expect("it has a playground");
-        let shared = Follower::default().follow(&mut other).expect("it has a playground");
+        let mut other =
+            open(&link::decode(&saved::fragment(self.session.timeline())).expect("it is a link"));
+        go_to(&mut other, self.session.timeline().moment().time);
+        let own = self
+            .follower
+            .follow(&mut self.session, &mut self.display)
+            .expect("it has a playground");
+        let shared = Follower::default()
+            .follow(&mut other, &mut DisplayState::default())
+            .expect("it has a playground");
         assert_eq!((&own.journal, &own.goals), (&shared.journal, &shared.goals));
         shared.goals.iter().filter(|goal| goal.is_reached).map(|goal| goal.id).collect()
     }
@@ -106,7 +130,10 @@ fn a_blocked_write_is_explained_before_a_later_one_that_succeeded() {
     let sentence = reader.explanation();
     assert_eq!(sentence.headline_and_reason().0, "n1 cannot commit x = 1.");
     assert_eq!(sentence.short, None, "the seats show the count");
-    assert_eq!(reader.session.explanation().map(|it| it.entries), Some(vec![(N1, 2)]));
+    assert_eq!(
+        describe::explanation(&reader.session, &reader.display).map(|it| it.entries),
+        Some(vec![(N1, 2)])
+    );
     let actions = ["You cut n1 and n5 off from the others.", "You asked n1 to write x = 1."];
     assert_eq!(reader.texts()[3..5], actions);
     assert!(reader.texts()[6].contains("wins the election"));
@@ -130,7 +157,8 @@ fn a_lost_write_is_named_a_minute_later_and_leads_back_to_its_rule() {
     let (before, lost) = (reader.texts(), reader.line("n1 deletes your write x = 1."));
     reader.apply(Command::Seek(lost.moment)).reads("x = 1. It was never committed");
     assert_eq!(reader.texts(), before);
-    let explanation = reader.session.explanation().expect("the line is explained");
+    let explanation =
+        describe::explanation(&reader.session, &reader.display).expect("the line is explained");
     assert_eq!(explanation.events[0], lost.event);
     assert!(
         why::algorithm_of(&reader.session, &explanation).is_some_and(|it| it.applied.is_some())
@@ -146,7 +174,7 @@ fn a_write_that_is_said_to_be_deleted_was_in_that_log() {
         let mut session = open(&scenario);
         go_to(&mut session, until);
         let played = HeadlessRun::of(&scenario, until).expect("it runs");
-        for line in playground::journal_of(&session) {
+        for line in playground::journal_of(&session, &DisplayState::default()) {
             let Some((_, write)) = line.text.split_once("deletes the write ") else { continue };
             let (run, write) = (played.run(), write.trim_end_matches('.').replace(" = ", "="));
             let node = run.log().get(line.event).and_then(|it| it.node_id()).expect("a note");
@@ -176,7 +204,10 @@ fn undo_takes_its_lines_back() {
 #[test]
 fn repeats_are_folded_and_old_lines_go() {
     let mut reader = Reader::of("raft");
-    let journal = playground::journal_of(&reader.set("heartbeat_ms", 400).wait(20_000).session);
+    let journal = playground::journal_of(
+        &reader.set("heartbeat_ms", 400).wait(20_000).session,
+        &DisplayState::default(),
+    );
     let victories = journal.iter().filter(|line| line.text.contains("wins"));
     assert_eq!(victories.count(), 3, "{:#?}", reader.texts());
     assert!(journal.iter().any(|line| line.repeats > 20));
@@ -247,7 +278,11 @@ fn many_sites_are_counted_on_each_side() {
     reader.set("nodes", 200).wait(2).act(Input::cut(&[(100..200).map(NodeId).collect()]));
     reader.wait(800).reads("of 100 know on one side, and 0 of 100 on the other.");
     reader.line("You cut 100 nodes off from the others.");
-    assert!(playground::journal_of(&reader.session).iter().any(|line| line.repeats > 50));
+    assert!(
+        playground::journal_of(&reader.session, &DisplayState::default())
+            .iter()
+            .any(|line| line.repeats > 50)
+    );
     assert!(reader.texts().len() <= 12, "{:#?}", reader.texts());
 }
 
@@ -321,7 +356,7 @@ fn a_crashed_proposer_is_said_to_miss_its_replies() {
     let mut reader = Reader::of("paxos");
     reader.wait(1).press("blue").wait(3).act(Input::Crash { node: N1 }).wait(50);
     let sentences =
-        playground::narration_of(&reader.session).expect("it is a playground").sentences;
+        playground::narration_of(&reader.session, None).expect("it is a playground").sentences;
     let mut texts = sentences.into_iter().map(|sentence| sentence.text);
     let text = texts.find(|it| it.contains("Replies to a stopped proposer do not arrive"));
     let text = text.expect("it is said");
@@ -351,7 +386,7 @@ fn the_client_of_a_replaced_leader_is_not_left_waiting_without_a_word() {
         [("multipaxos", "client-is-forgotten"), ("primarybackup", "write-is-in-doubt")]
     {
         let mut reader = Reader::of(protocol);
-        let buttons = playground::narration_of(&reader.wait(500).session)
+        let buttons = playground::narration_of(&reader.wait(500).session, None)
             .expect("it has a playground")
             .buttons;
         let leader = buttons[0].input.node().expect("a write goes to a node");
@@ -362,7 +397,7 @@ fn the_client_of_a_replaced_leader_is_not_left_waiting_without_a_word() {
             .act(Input::Heal)
             .wait(1_000);
         let sentences =
-            playground::narration_of(&reader.session).expect("it has a playground").sentences;
+            playground::narration_of(&reader.session, None).expect("it has a playground").sentences;
         assert!(sentences.iter().any(|it| it.id == id && it.nodes == [leader]), "{sentences:#?}");
     }
 }

@@ -12,7 +12,11 @@ fn after(session: &Session, offer: &KnobOffer) -> Session {
 }
 
 fn offers(session: &Session) -> Vec<KnobOffer> {
-    (0..).map(NodeId).take(session.nodes()).flat_map(|node| knobs_at(session, node)).collect()
+    (0..)
+        .map(NodeId)
+        .take(session.timeline().nodes())
+        .flat_map(|node| knobs_at(session, node))
+        .collect()
 }
 
 #[test]
@@ -27,7 +31,9 @@ fn every_knob_at_a_node_keeps_the_nodes_and_can_be_taken_back() {
         for offer in &before {
             let changed = after(&session, offer);
             let restores = |back: &KnobOffer| offers(&after(&changed, back)) == before;
-            if changed.nodes() != session.nodes() || !offers(&changed).iter().any(restores) {
+            if changed.timeline().nodes() != session.timeline().nodes()
+                || !offers(&changed).iter().any(restores)
+            {
                 problems.push(format!("{offer:?}"));
             }
         }

@@ -7,7 +7,10 @@ use crate::library::pictures::go_to;
 use crate::support::random_commands::open;
 use faultline_kernel::playground::{Claim, Sentence};
 use faultline_kernel::{NodeId, Span, Time};
-use faultline_lab::{Command, HeadlessRun, Input, Scenario, ScheduledInput, Session, playground};
+use faultline_lab::{
+    Command, DisplayState, HeadlessRun, Input, Scenario, ScheduledInput, Session, describe,
+    playground,
+};
 use faultline_sim::EventKind;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -100,10 +103,15 @@ fn old_news_is_not_announced_again_and_again() {
 fn lines_with_ids(session: &Session) -> Vec<String> {
     let is_foreign_id = |word: &str| {
         let number = word.strip_prefix(['c', 'n']).is_some_and(|it| it.parse::<u32>().is_ok());
-        number && !session.node_names().iter().any(|name| name.split(' ').any(|it| it == word))
+        number
+            && !describe::node_names(session.timeline())
+                .iter()
+                .any(|name| name.split(' ').any(|it| it == word))
     };
-    let mut lines: Vec<String> =
-        playground::journal_of(session).into_iter().map(|line| line.text).collect();
+    let mut lines: Vec<String> = playground::journal_of(session, &DisplayState::default())
+        .into_iter()
+        .map(|line| line.text)
+        .collect();
     lines.retain(|line| line.split(|it: char| !it.is_alphanumeric()).any(is_foreign_id));
     lines.truncate(1);
     lines
@@ -114,9 +122,10 @@ fn a_journal_calls_nodes_and_clients_only_what_the_picture_calls_them() {
     check_each(|start| {
         let mut session = open(start);
         go_to(&mut session, SETTLED);
-        for button in playground::narration_of(&session).expect("it has a playground").buttons {
+        for button in playground::narration_of(&session, None).expect("it has a playground").buttons
+        {
             session.apply(Command::Intervene(button.input)).expect("it is offered");
-            let until = session.moment().time + Span::millis(200);
+            let until = session.timeline().moment().time + Span::millis(200);
             go_to(&mut session, until);
         }
         let until = Time(1_000_000);

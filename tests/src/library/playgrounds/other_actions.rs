@@ -6,7 +6,9 @@ use crate::library::pictures::go_to;
 use crate::support::random_commands::{apply, open, random_input};
 use faultline_kernel::{KeyedRng, RngPurpose, Time};
 use faultline_lab::playground::other_actions::without_action;
-use faultline_lab::{Command, HeadlessRun, Input, Scenario, Session, playground, settings};
+use faultline_lab::{
+    Command, DisplayState, HeadlessRun, Input, Scenario, Session, playground, saved, settings,
+};
 use faultline_sim::EventKind;
 
 /// By day there are fewer runs of each protocol.
@@ -21,10 +23,10 @@ fn random_run(start: &Scenario, number: u64) -> (Session, Vec<(Time, u32, Input)
         // An odd number of microseconds is never the time of a timer.
         go_to(&mut session, Time(1 + step * 60_014 + 2 * rng.below(25_000) + 9_000));
         let button =
-            playground::narration_of(&session).and_then(|it| it.buttons.into_iter().next());
+            playground::narration_of(&session, None).and_then(|it| it.buttons.into_iter().next());
         let button = button.filter(|it| !it.starts_afresh && rng.chance(300_000));
         let input = button.map_or_else(|| random_input(&session, &mut rng), |it| it.input);
-        let (moment, count) = (session.moment(), settings::intervention_count(&session));
+        let (moment, count) = (session.timeline().moment(), settings::intervention_count(&session));
         apply(&mut session, Command::Intervene(input.clone()));
         if settings::intervention_count(&session) > count {
             actions.push((moment.time, moment.events, input));
@@ -45,7 +47,8 @@ fn events(scenario: &Scenario, end: Time) -> Vec<(Time, EventKind, u8, u32)> {
 
 fn problems(start: &Scenario, number: u64) -> Vec<String> {
     let (session, actions) = random_run(start, number);
-    let (end, journal) = (session.end().time, playground::journal_of(&session));
+    let (end, journal) =
+        (session.timeline().end().time, playground::journal_of(&session, &DisplayState::default()));
     let mut problems = Vec::new();
     let mut since = 0;
     for line in journal.iter().filter(|line| line.is_action()) {
@@ -69,7 +72,7 @@ fn problems(start: &Scenario, number: u64) -> Vec<String> {
             apply(&mut never, Command::Intervene(input.clone()));
         }
         let without = without_action(&session, line.event).expect("it is an action");
-        let never = never.scenario().current_branch().expect("it is no swarm");
+        let never = saved::scenario(never.timeline()).current_branch().expect("it is no swarm");
         let [found, wanted] = [without, never].map(|run| events(&run, end));
         if found != wanted {
             let first = found.iter().zip(&wanted).find(|(one, other)| one != other);

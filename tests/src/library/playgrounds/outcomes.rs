@@ -4,7 +4,7 @@ use super::journal::Reader;
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
 use faultline_lab::playground::{self, SentenceRow};
-use faultline_lab::{Input, Scenario, settings};
+use faultline_lab::{DisplayState, Input, Scenario, settings};
 
 const N1: NodeId = NodeId(0);
 const N2: NodeId = NodeId(1);
@@ -17,13 +17,17 @@ impl Reader {
     }
 
     fn situation(&mut self) -> SentenceRow {
-        self.follower.follow(&mut self.session).and_then(|it| it.situation).expect("it has one")
+        self.follower
+            .follow(&mut self.session, &mut self.display)
+            .and_then(|it| it.situation)
+            .expect("it has one")
     }
 
     #[track_caller]
     fn has(&mut self, id: &str) -> &mut Self {
-        let mut sentences =
-            playground::journal_of(&self.session).into_iter().filter_map(|line| line.sentence);
+        let mut sentences = playground::journal_of(&self.session, &DisplayState::default())
+            .into_iter()
+            .filter_map(|line| line.sentence);
         assert!(sentences.any(|sentence| sentence.id == id), "{:#?}", self.texts());
         self
     }
@@ -39,7 +43,11 @@ impl Reader {
     }
 
     fn hint(&mut self, goal: &str) -> String {
-        let goals = self.follower.follow(&mut self.session).expect("it has a playground").goals;
+        let goals = self
+            .follower
+            .follow(&mut self.session, &mut self.display)
+            .expect("it has a playground")
+            .goals;
         goals.into_iter().find(|it| it.id == goal).expect(goal).hint
     }
 }
@@ -82,11 +90,14 @@ fn the_result_of_a_request_is_told_despite_an_older_fault() {
 fn a_restarted_coordinator_is_said_to_have_kept_its_decision() {
     let mut reader = Reader::of("commit");
     reader.wait(300);
-    let work =
-        playground::narration_of(&reader.session).expect("it has a playground").buttons.remove(0);
+    let work = playground::narration_of(&reader.session, None)
+        .expect("it has a playground")
+        .buttons
+        .remove(0);
     let commits = |reader: &Reader| {
-        let sentences =
-            playground::journal_of(&reader.session).into_iter().filter_map(|line| line.sentence);
+        let sentences = playground::journal_of(&reader.session, &DisplayState::default())
+            .into_iter()
+            .filter_map(|line| line.sentence);
         sentences.filter(|it| it.id == "commits" && it.nodes == [N1]).count()
     };
     let before = commits(reader.act(work.input));
@@ -130,7 +141,7 @@ fn one_liar_is_outvoted_and_two_are_too_many() {
     reader.press("read").wait(100).reads("Client accepts the result");
     reader.line("sends Client a wrong value.");
     assert!(reader.texts().iter().all(|line| !line.contains("A client")));
-    let mut two = reader.session.opened_scenario().clone();
+    let mut two = reader.session.timeline().opened_scenario().clone();
     two.config.extend([("second_traitor".to_owned(), 4), ("too_many_traitors".to_owned(), 1)]);
     reader.replay(two).wait(100).reads("but 4 replicas tolerate only 1.");
     for _ in 0..13 {
@@ -148,8 +159,12 @@ fn a_merge_is_recorded_and_the_situation_says_that_the_copies_agree() {
     assert_eq!(reader.press("add").wait(200).line("merges the changes"), merge);
     assert!(reader.texts().iter().all(|line| !line.contains("done at")));
     assert_eq!(
-        *reader.follower.follow(&mut reader.session).expect("it has one").journal,
-        playground::journal_of(&reader.session)
+        *reader
+            .follower
+            .follow(&mut reader.session, &mut reader.display)
+            .expect("it has one")
+            .journal,
+        playground::journal_of(&reader.session, &DisplayState::default())
     );
 }
 
@@ -163,7 +178,7 @@ fn a_payment_that_was_undone_is_recorded() {
 fn a_slow_server_is_relieved_by_the_offered_policy() {
     let mut reader = Reader::of("balancer");
     let has_long_queue = |reader: &Reader| {
-        playground::narration_of(&reader.session)
+        playground::narration_of(&reader.session, None)
             .is_some_and(|it| it.reached_now.contains(&"overload"))
     };
     assert!(has_long_queue(reader.set("slow", 8).wait(2_000).reads("Requests are queuing")));

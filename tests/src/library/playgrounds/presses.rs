@@ -5,7 +5,7 @@ use crate::library::pictures::go_to;
 use crate::support::random_commands::open;
 use faultline_kernel::Time;
 use faultline_lab::playground::{self, ControlChange, Follower, explain_change, start_scene};
-use faultline_lab::{Command, Input, NodeId, Session, library_scenario};
+use faultline_lab::{Command, DisplayState, Input, NodeId, Session, describe, library_scenario};
 
 fn started(protocol: &str) -> Session {
     let mut session = open(&library_scenario(protocol, start_scene(protocol)).expect(protocol));
@@ -15,18 +15,23 @@ fn started(protocol: &str) -> Session {
 
 /// Presses a button, and returns whether the reader sees or reads anything new.
 fn is_answered(session: &mut Session, input: &Input) -> bool {
+    let mut display = DisplayState::default();
     let mut follower = Follower::default();
     let mut look = |session: &mut Session| {
-        let narration = follower.follow(session).expect("it has a playground");
+        let narration = follower.follow(session, &mut display).expect("it has a playground");
         let decisions = narration.journal.iter().filter(|line| !line.is_action()).count();
-        (narration.explanation.map(|it| it.text), decisions, session.scene().messages.len())
+        (
+            narration.explanation.map(|it| it.text),
+            decisions,
+            describe::scene(session.timeline()).messages.len(),
+        )
     };
     let before = look(session);
     session.apply(Command::Intervene(input.clone())).expect("a button offers what is possible");
     let has_effect = look(session) != before;
     let answer = follower.take_answer();
     if let Some(answer) = &answer {
-        println!("{}: {answer}", session.protocol());
+        println!("{}: {answer}", session.timeline().protocol());
     }
     has_effect || answer.is_some_and(|text| text.contains(' '))
 }
@@ -36,7 +41,7 @@ fn a_button_is_answered_even_if_its_node_is_busy_cut_off_paused_or_down() {
     check_each(|start| {
         let mut problems = Vec::new();
         for button in
-            playground::narration_of(&started(&start.protocol)).expect("it is told").buttons
+            playground::narration_of(&started(&start.protocol), None).expect("it is told").buttons
         {
             // The graph itself shows a crash and a restart.
             let (Input::Request { node, .. } | Input::Fire { node, .. }) = button.input else {
@@ -86,21 +91,23 @@ fn a_slider_that_is_moved_to_either_end_says_what_has_changed_or_why_nothing_has
 #[cfg(not(feature = "selection"))]
 fn a_late_message_that_the_reader_delivers_is_answered_with_its_effect() {
     let mut session = open(&library_scenario("paxos", "sandbox").expect("it is there"));
+    let mut display = DisplayState::default();
     let mut follower = Follower::default();
     let mut act = |session: &mut Session, command: Command| {
         session.apply(command).expect("it is possible");
-        follower.follow(session);
+        follower.follow(session, &mut display);
         follower.take_answer()
     };
     let propose = |node| Command::Intervene(Input::request(NodeId(node), None));
     act(&mut session, propose(0));
     act(&mut session, Command::RunTo(Time(3_000)));
-    let message = session.scene().messages[0].name;
+    let message = describe::scene(session.timeline()).messages[0].name;
     act(&mut session, Command::Intervene(Input::Delay { message, by_us: 1_000_000 }));
     act(&mut session, propose(1));
     act(&mut session, Command::RunTo(Time(800_000)));
     let answer = act(&mut session, Command::Intervene(Input::Deliver { message }));
     // The refusal is a decision, so the journal has it, and no other answer is needed.
-    let last = playground::journal_of(&session).pop().expect("it has lines");
+    let last =
+        playground::journal_of(&session, &DisplayState::default()).pop().expect("it has lines");
     assert!(answer.is_none() && last.reason.contains("promised"), "{answer:?} {last:?}");
 }

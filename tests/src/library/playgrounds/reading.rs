@@ -3,9 +3,9 @@
 use crate::library::pictures::{STAGES, go_to, texts};
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
-use faultline_lab::picture::{Shape, Subject};
+use faultline_lab::picture::{Figures, Shape, Subject};
 use faultline_lab::playground::{self, Follower, SCENE, SentenceRow};
-use faultline_lab::{Command, Input, Session, library_scenario};
+use faultline_lab::{Command, DisplayState, Input, Session, describe, library_scenario};
 
 const FRAME_MS: f64 = 50.0;
 const LEADER: NodeId = NodeId(0);
@@ -26,9 +26,10 @@ fn playing_after(protocol: &str, time: Time, fault: Input) -> Session {
 /// What is shown in each frame of so many seconds: the subtitle, and the situation.
 #[cfg(not(feature = "selection"))]
 fn watch(session: &mut Session, seconds: f64) -> Vec<[Option<SentenceRow>; 2]> {
+    let mut display = DisplayState::default();
     let mut follower = Follower::default();
     let frame = |_| {
-        let narration = follower.follow(session).expect("it has a playground");
+        let narration = follower.follow(session, &mut display).expect("it has a playground");
         session.tick(FRAME_MS);
         [narration.explanation, narration.situation]
     };
@@ -67,11 +68,13 @@ fn the_subtitles_tell_an_election_and_then_the_situation() {
 #[test]
 #[cfg(not(feature = "selection"))]
 fn the_words_in_the_picture_stand_still_while_messages_pass() {
+    let mut display = DisplayState::default();
     let mut session = raft_after(Input::Pause { node: LEADER });
     let mut places = Vec::new();
     for _ in 0..12 {
-        playground::point_at_narration(&mut session);
-        let marks = session.picture(STAGES[0]).marks.into_iter();
+        playground::point_at_narration(&session, &mut display);
+        let marks =
+            describe::picture_with(&session, &display, Figures::ALL, STAGES[0]).marks.into_iter();
         let mut shapes = marks.filter(|it| it.subject == Subject::Pointer).flat_map(|it| it.shapes);
         places.push(shapes.find(|shape| matches!(shape, Shape::Text(..))).expect("it has words"));
         session.tick(FRAME_MS);
@@ -84,17 +87,21 @@ fn the_words_in_the_picture_stand_still_while_messages_pass() {
 #[cfg(not(feature = "selection"))]
 fn a_goal_stays_reached_but_the_words_of_another_moment_are_not_drawn() {
     let mut session = raft_after(Input::cut(&[vec![LEADER]]));
-    let has_words = |session: &Session| {
-        !texts(&session.picture(STAGES[0]), |it| it == Subject::Pointer).is_empty()
+    let has_words = |session: &Session, display: &DisplayState| {
+        !texts(&describe::picture_with(session, display, Figures::ALL, STAGES[0]), |it| {
+            it == Subject::Pointer
+        })
+        .is_empty()
     };
     let mut follower = Follower::default();
+    let mut display = DisplayState::default();
     session.apply(Command::Pause).expect("it can pause");
     go_to(&mut session, Time(800_000));
-    let later = follower.follow(&mut session).expect("it has a playground").goals;
-    assert!(has_words(&session) && later.iter().any(|goal| goal.is_reached));
+    let later = follower.follow(&mut session, &mut display).expect("it has a playground").goals;
+    assert!(has_words(&session, &display) && later.iter().any(|goal| goal.is_reached));
     go_to(&mut session, Time(50_000));
-    assert!(!has_words(&session));
-    let earlier = follower.follow(&mut session).expect("it has a playground").goals;
+    assert!(!has_words(&session, &display));
+    let earlier = follower.follow(&mut session, &mut display).expect("it has a playground").goals;
     assert!(earlier.iter().map(|it| it.is_reached).eq(later.iter().map(|it| it.is_reached)));
 }
 
@@ -104,13 +111,14 @@ fn the_reader_soon_sees_the_nodes_notice_a_crash() {
     for protocol in ["detector", "swim", "primarybackup", "mapreduce"] {
         let crash = Input::Crash { node: NodeId(1) };
         let mut session = playing_after(protocol, Time(40_000), crash);
+        let mut display = DisplayState::default();
         let mut follower = Follower::default();
         for _ in 0..(10_000.0 / FRAME_MS) as u32 {
-            follower.follow(&mut session);
+            follower.follow(&mut session, &mut display);
             session.tick(FRAME_MS);
         }
         // Their timeouts are about 150 ms, counted from the last message before the crash.
-        assert!(session.scene().moment.time > Time(150_000), "{protocol}");
+        assert!(describe::scene(session.timeline()).moment.time > Time(150_000), "{protocol}");
     }
 }
 
@@ -120,7 +128,7 @@ fn a_fault_is_explained_before_the_work_that_preceded_it() {
     let crash = Input::Crash { node: NodeId(1) };
     let mut session = playing_after("chain", Time(30_000), crash);
     go_to(&mut session, Time(70_000));
-    let narration = playground::narration_of(&session).expect("it has a playground");
+    let narration = playground::narration_of(&session, None).expect("it has a playground");
     assert!(narration.sentences[0].text.contains("n2"), "{}", narration.text());
 }
 
@@ -129,7 +137,7 @@ fn a_fault_is_explained_before_the_work_that_preceded_it() {
 fn a_cut_is_explained_before_the_protocol_notices_it() {
     let cut = Input::cut(&[vec![NodeId(3)]]);
     let session = playing_after("election", Time(10_000), cut);
-    let narration = playground::narration_of(&session).expect("it has a playground");
+    let narration = playground::narration_of(&session, None).expect("it has a playground");
     assert!(narration.sentences.iter().any(|it| it.id == "cut-loses-messages"), "{narration:?}");
 }
 
@@ -137,10 +145,10 @@ fn a_cut_is_explained_before_the_protocol_notices_it() {
 #[cfg(not(feature = "selection"))]
 fn an_idle_system_asks_for_a_request_and_then_names_it() {
     let mut session = raft_after(Input::Crash { node: NodeId(2) });
-    let idle = playground::narration_of(&session).expect("it has a playground");
+    let idle = playground::narration_of(&session, None).expect("it has a playground");
     assert!(idle.needs_request && idle.request.is_none());
     session.apply(Command::Intervene(idle.buttons[0].input.clone())).expect("it is offered");
-    let busy = playground::narration_of(&session).expect("it has a playground");
+    let busy = playground::narration_of(&session, None).expect("it has a playground");
     assert!(!busy.needs_request && busy.request.is_some_and(|it| it.text.contains("write x")));
 }
 
@@ -151,12 +159,16 @@ fn a_request_that_a_busy_node_refused_is_in_the_journal() {
         let scenario = library_scenario(protocol, SCENE).expect("it is in the library");
         let mut session = open(&scenario);
         go_to(&mut session, Time(14_000));
-        let button =
-            playground::narration_of(&session).expect("it has a playground").buttons.remove(0);
+        let button = playground::narration_of(&session, None)
+            .expect("it has a playground")
+            .buttons
+            .remove(0);
         session.apply(Command::Intervene(button.input)).expect("it is offered");
         go_to(&mut session, Time(200_000));
-        let text: String =
-            playground::journal_of(&session).into_iter().map(|line| line.text).collect();
+        let text: String = playground::journal_of(&session, &DisplayState::default())
+            .into_iter()
+            .map(|line| line.text)
+            .collect();
         assert!(text.contains("busy"), "{protocol}: {text}");
     }
 }
@@ -166,7 +178,7 @@ fn a_request_that_a_busy_node_refused_is_in_the_journal() {
 fn a_system_whose_requests_are_no_work_asks_for_none() {
     let crash = Input::Crash { node: NodeId(2) };
     let session = playing_after("swim", Time(100_000), crash);
-    let narration = playground::narration_of(&session).expect("it has a playground");
+    let narration = playground::narration_of(&session, None).expect("it has a playground");
     assert!(narration.buttons.iter().any(|it| it.id == "leave") && !narration.needs_request);
 }
 
@@ -179,9 +191,11 @@ fn of_two_crashed_nodes_the_view_follows_the_one_that_the_sentence_is_about() {
     go_to(&mut session, Time(468_000));
     session.apply(Command::Intervene(Input::Crash { node })).expect("it is possible");
     go_to(&mut session, Time(1_046_000));
-    let narration = playground::point_at_narration(&mut session).expect("it has a playground");
+    let mut display = DisplayState::default();
+    let narration =
+        playground::point_at_narration(&session, &mut display).expect("it has a playground");
     assert_eq!(narration.sentences[0].nodes, [node], "{}", narration.text());
-    let picture = session.picture(STAGES[0]);
+    let picture = describe::picture_with(&session, &display, Figures::ALL, STAGES[0]);
     let on_lanes = texts(&picture, |it| matches!(it, Subject::InFigure(_)));
     assert!(on_lanes.iter().any(|it| it.starts_with("no ack")), "{on_lanes:?}");
     assert!(on_lanes.iter().any(|it| it.starts_with("suspects n4")), "{on_lanes:?}");

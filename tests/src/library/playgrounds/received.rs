@@ -11,7 +11,9 @@ use faultline_lab::playground::other_actions::{
     has_dropped_actions, with_dropped_actions, without_action,
 };
 use faultline_lab::playground::{self, Follower, SCENE, buttons_at};
-use faultline_lab::{Command, Input, Scenario, Session, library_scenario, link, received};
+use faultline_lab::{
+    Command, DisplayState, Input, Scenario, Session, library_scenario, link, saved,
+};
 
 const N1: NodeId = NodeId(0);
 
@@ -25,18 +27,28 @@ fn lost_write() -> Session {
     session
 }
 
-fn receive(run: &Scenario) -> Session {
-    let mut session = open(&link::decode(&link::shortest(run)).expect("it is a link"));
-    received::mark(&mut session);
-    session
+fn receive(run: &Scenario) -> (Session, DisplayState) {
+    let session = open(&link::decode(&link::shortest(run)).expect("it is a link"));
+    let mut display = DisplayState::default();
+    display.mark_received(session.timeline());
+    (session, display)
 }
 
 fn journal(session: &Session) -> String {
-    Vec::from_iter(playground::journal_of(session).into_iter().map(|line| line.text)).join(" ")
+    displayed_journal(session, &DisplayState::default())
+}
+
+fn displayed_journal(session: &Session, display: &DisplayState) -> String {
+    Vec::from_iter(playground::journal_of(session, display).into_iter().map(|line| line.text))
+        .join(" ")
 }
 
 fn event_of(session: &Session, words: &str) -> u32 {
-    playground::journal_of(session)
+    displayed_event_of(session, &DisplayState::default(), words)
+}
+
+fn displayed_event_of(session: &Session, display: &DisplayState, words: &str) -> u32 {
+    playground::journal_of(session, display)
         .iter()
         .find(|line| line.text.contains(words))
         .expect("it is there")
@@ -47,41 +59,48 @@ fn event_of(session: &Session, words: &str) -> u32 {
 fn a_link_tells_its_senders_actions_and_only_the_readers_own_are_yours() {
     let sender = lost_write();
     assert!(journal(&sender).contains("deletes your write"));
-    let mut session = receive(&with_title(sender.scenario_for_link(), " <b>Lost</b> "));
+    let (mut session, mut display) =
+        receive(&with_title(saved::scenario_for_link(sender.timeline()), " <b>Lost</b> "));
     let mut follower = Follower::default();
-    let narration = follower.follow(&mut session).expect("it has a playground");
-    let told = gist(&session, &narration).expect("it waits at its moment");
+    let narration = follower.follow(&mut session, &mut display).expect("it has a playground");
+    let told = gist(&session, &display, &narration).expect("it waits at its moment");
     assert_eq!(told.title, "<b>Lost</b>");
     assert!(told.actions.contains("cuts n1 off") && told.actions.contains("heals"), "{told:?}");
     assert!(told.result.contains("deletes the write") && !told.reason.is_empty(), "{told:?}");
-    assert_eq!(told.start.events, event_of(&session, "cuts n1 off"));
-    assert!(!journal(&session).to_lowercase().contains("you"), "{}", journal(&session));
+    assert_eq!(told.start.events, displayed_event_of(&session, &display, "cuts n1 off"));
+    assert!(
+        !displayed_journal(&session, &display).to_lowercase().contains("you"),
+        "{}",
+        displayed_journal(&session, &display)
+    );
     act(&mut session, Input::Crash { node: NodeId(4) }, 0);
-    let narration = follower.follow(&mut session).expect("it has a playground");
-    assert!(journal(&session).ends_with("You crashed n5."));
+    let narration = follower.follow(&mut session, &mut display).expect("it has a playground");
+    assert!(displayed_journal(&session, &display).ends_with("You crashed n5."));
     assert!(narration.goals.iter().all(|goal| !goal.is_reached));
-    assert_eq!(gist(&session, &narration), None);
-    for moment in [told.start, session.end()] {
+    assert_eq!(gist(&session, &display, &narration), None);
+    for moment in [told.start, session.timeline().end()] {
         apply(&mut session, Command::Seek(moment));
-        let goals = follower.follow(&mut session).expect("it has a playground").goals;
+        let goals = follower.follow(&mut session, &mut display).expect("it has a playground").goals;
         assert!(goals.iter().all(|goal| !goal.is_reached), "rewinding earns no goal");
     }
 }
 
 #[test]
 fn actions_that_are_played_back_each_get_a_subtitle() {
-    let mut session = receive(&lost_write().scenario_for_link());
+    let (mut session, mut display) = receive(&saved::scenario_for_link(lost_write().timeline()));
     let mut follower = Follower::default();
-    let narration = follower.follow(&mut session).expect("it has a playground");
-    let start = gist(&session, &narration).expect("it waits at its moment").start;
+    let narration = follower.follow(&mut session, &mut display).expect("it has a playground");
+    let start = gist(&session, &display, &narration).expect("it waits at its moment").start;
     apply(&mut session, Command::Seek(start));
     apply(&mut session, Command::Play);
     let mut subtitles = Vec::new();
-    while !session.at_end() {
-        subtitles.extend(follower.follow(&mut session).and_then(|it| Some(it.explanation?.text)));
+    while !session.timeline().at_end() {
+        subtitles.extend(
+            follower.follow(&mut session, &mut display).and_then(|it| Some(it.explanation?.text)),
+        );
         session.tick(50.0);
     }
-    for line in playground::journal_of(&session).iter().filter(|line| line.is_action()) {
+    for line in playground::journal_of(&session, &display).iter().filter(|line| line.is_action()) {
         let seconds = subtitles.iter().filter(|it| **it == line.text).count() as f64 * 0.05;
         assert!(seconds >= 0.2 * line.text.split(' ').count() as f64, "{}: {seconds}", line.text);
     }
@@ -93,7 +112,8 @@ fn without_its_partition_a_write_is_committed_and_the_idle_repair_is_named() {
     let without = without_action(&session, event_of(&session, "You cut")).expect("it is an action");
     assert!(journal(&open(&without)).contains("commits the write"));
     let mut runs =
-        BeforeAndAfter::begin([shown_run(&session), without], session.end().time).unwrap();
+        BeforeAndAfter::begin([shown_run(&session), without], session.timeline().end().time)
+            .unwrap();
     let found = std::iter::repeat_with(|| runs.advance(10_000).unwrap()).flatten().next().unwrap();
     assert!(found.sentences[0].contains("deletes the write"), "{found:?}");
     assert!(found.sentences[1].contains("commits the write"), "{found:?}");
@@ -105,7 +125,7 @@ fn without_its_partition_a_write_is_committed_and_the_idle_repair_is_named() {
 fn actions_that_a_branch_has_dropped_can_be_kept() {
     let mut session = lost_write();
     assert!(!has_dropped_actions(&session));
-    let moment = playground::journal_of(&session)
+    let moment = playground::journal_of(&session, &DisplayState::default())
         .iter()
         .find(|line| line.is_action())
         .expect("it is cut")
@@ -139,16 +159,22 @@ fn the_timers_of_a_script_still_run_without_the_action_that_started_them() {
 
 #[test]
 fn a_senders_goal_can_be_reached_again_and_a_title_can_be_taken_away() {
-    let run = lost_write().scenario_for_link();
+    let run = saved::scenario_for_link(lost_write().timeline());
     assert_eq!(with_title(with_title(run.clone(), "Mine"), ""), run);
     let mut follower = Follower::default();
-    let mut reached = |mut session: Session| {
-        let goals = follower.follow(&mut session).expect("it has a playground").goals;
+    let mut reached = |(mut session, mut display): (Session, DisplayState)| {
+        let goals = follower.follow(&mut session, &mut display).expect("it has a playground").goals;
         goals.iter().filter(|goal| goal.is_reached).map(|goal| goal.id).collect::<Vec<_>>()
     };
     assert!(reached(receive(&run)).is_empty());
-    assert!(reached(open(&library_scenario("raft", SCENE).expect("it is there"))).is_empty());
-    assert!(!reached(lost_write()).is_empty());
+    assert!(
+        reached((
+            open(&library_scenario("raft", SCENE).expect("it is there")),
+            DisplayState::default()
+        ))
+        .is_empty()
+    );
+    assert!(!reached((lost_write(), DisplayState::default())).is_empty());
 }
 
 fn frames(mut film: Film) -> Vec<(String, u32)> {
@@ -168,7 +194,7 @@ fn the_film_of_a_crash_begins_with_it_and_gives_the_reason_for_the_election() {
     let mut session = open(&sandbox("raft"));
     wait(&mut session, 2_000);
     act(&mut session, Input::Crash { node: N1 }, 3_000);
-    let run = session.scenario_for_link();
+    let run = saved::scenario_for_link(session.timeline());
     let begin = || Film::begin(&run, FilmPart::whole(&run), Theme::Light).expect("it opens");
     let film = frames(begin());
     let length = |frames: &[(String, u32)]| frames.iter().map(|frame| frame.1).sum::<u32>();
@@ -176,7 +202,7 @@ fn the_film_of_a_crash_begins_with_it_and_gives_the_reason_for_the_election() {
         length(&film[..film.iter().position(|frame| frame.0.contains(words)).expect(words)])
     };
     assert!((1_000..2_000).contains(&until("n1 crashes")), "{}", until("n1 crashes"));
-    let election = playground::journal_of(&session)
+    let election = playground::journal_of(&session, &DisplayState::default())
         .into_iter()
         .rfind(|it| it.text.contains("starts an election"));
     let election = election.expect("there was one");

@@ -5,9 +5,9 @@ use crate::library::pictures::{STAGES, go_to, outlines, texts};
 use crate::support::random_commands;
 use crate::support::random_commands::{apply, open};
 use faultline_kernel::{NodeId, Span};
-use faultline_lab::picture::{Picture, Rect, Shape, Subject};
+use faultline_lab::picture::{Figures, Picture, Rect, Shape, Subject};
 use faultline_lab::playground::{self, SentenceRow};
-use faultline_lab::{Command, HeadlessRun, Input, Session};
+use faultline_lab::{Command, DisplayState, HeadlessRun, Input, Session, describe, saved};
 use faultline_sim::EventKind;
 
 const FOLLOWER: NodeId = NodeId(2);
@@ -22,14 +22,19 @@ fn act(session: &mut Session, input: Input) {
 
 /// Lets time pass, and returns what the reader then sees.
 fn after(session: &mut Session, milliseconds: u64) -> (SentenceRow, Picture) {
-    go_to(session, session.moment().time + Span::millis(milliseconds));
-    let sentence =
-        playground::point_at_narration(session).and_then(|narration| narration.explanation);
-    (sentence.expect("every moment is explained"), session.picture(STAGES[0]))
+    go_to(session, session.timeline().moment().time + Span::millis(milliseconds));
+    let mut display = DisplayState::default();
+    let sentence = playground::point_at_narration(session, &mut display)
+        .and_then(|narration| narration.explanation);
+    (
+        sentence.expect("every moment is explained"),
+        describe::picture_with(session, &display, Figures::ALL, STAGES[0]),
+    )
 }
 
 fn press_first_button(session: &mut Session) {
-    let button = playground::narration_of(session).expect("it has a playground").buttons.remove(0);
+    let button =
+        playground::narration_of(session, None).expect("it has a playground").buttons.remove(0);
     act(session, button.input);
 }
 
@@ -78,15 +83,18 @@ fn a_follower_that_missed_a_write_is_said_to_catch_up() {
             assert_ne!(after(&mut session, away_ms).0.id, "caught-up");
             act(&mut session, repair);
             after(&mut session, 1_000);
-            let mut told =
-                playground::journal_of(&session).into_iter().filter_map(|line| line.sentence);
+            let mut told = playground::journal_of(&session, &DisplayState::default())
+                .into_iter()
+                .filter_map(|line| line.sentence);
             let news = told.find(|sentence| sentence.id == "caught-up");
             assert_eq!(news.map(|it| it.nodes), Some(vec![FOLLOWER]), "{fault:?}, {away_ms}");
-            let log = session.scene().nodes[FOLLOWER.index()].strip.clone();
+            let log = describe::scene(session.timeline()).nodes[FOLLOWER.index()].strip.clone();
             assert!(log.iter().any(|entry| entry.text.as_str() == "x=1"));
             press_first_button(&mut session);
             assert_ne!(after(&mut session, 500).0.id, "caught-up");
-            let lines = playground::journal_of(&session).into_iter().map(|line| line.text);
+            let lines = playground::journal_of(&session, &DisplayState::default())
+                .into_iter()
+                .map(|line| line.text);
             assert_eq!(
                 Vec::from_iter(lines.filter(|it| it.contains("catches"))),
                 ["n3 catches up."]
@@ -107,11 +115,14 @@ fn a_restart_is_no_news_about_a_follower_that_was_never_away() {
             press_first_button(&mut session);
         }
         after(&mut session, milliseconds);
-        let lines =
-            Vec::from_iter(playground::journal_of(&session).into_iter().map(|line| line.text));
+        let lines = Vec::from_iter(
+            playground::journal_of(&session, &DisplayState::default())
+                .into_iter()
+                .map(|line| line.text),
+        );
         let committed = lines.iter().rev().find_map(|it| it.split_once("commits your write x = "));
         let entry = committed.map(|(_, value)| format!("x={}", value.trim_end_matches('.')));
-        let nodes = session.scene().nodes;
+        let nodes = describe::scene(session.timeline()).nodes;
         let lacking = nodes.iter().filter(|node| {
             entry
                 .as_ref()
@@ -120,7 +131,9 @@ fn a_restart_is_no_news_about_a_follower_that_was_never_away() {
         lagging += usize::from(lacking.count() > 1);
         act(&mut session, Input::Restart { node: FOLLOWER });
         after(&mut session, 300);
-        let lines = playground::journal_of(&session).into_iter().map(|line| line.text);
+        let lines = playground::journal_of(&session, &DisplayState::default())
+            .into_iter()
+            .map(|line| line.text);
         let told = Vec::from_iter(lines.filter(|it| it.contains("catches")));
         assert_eq!(told, ["n3 catches up."], "after {milliseconds} ms");
     }
@@ -151,8 +164,9 @@ fn only_a_node_that_has_lost_a_message_has_a_blocked_one() {
             act(&mut session, Input::cut(&[side]));
             for wait_ms in [0, 10, 60, 200] {
                 let Some(node) = blocked_sender(&after(&mut session, wait_ms).1) else { continue };
-                let time = session.moment().time;
-                let run = HeadlessRun::of(&session.scenario(), time).expect("it runs");
+                let time = session.timeline().moment().time;
+                let run =
+                    HeadlessRun::of(&saved::scenario(session.timeline()), time).expect("it runs");
                 let mut events = run.log().iter_from(0);
                 if !events.any(|it| it.kind() == EventKind::Lost && it.node == node.0) {
                     problems.push(format!("{node} has lost no message at {time}"));

@@ -8,10 +8,10 @@ use faultline_kernel::{NodeId, Span, Time};
 use faultline_lab::drawing::{StoryDrawing, StoryOptions, StoryViewKind, Theme};
 use faultline_lab::playground::{self, JournalIcon};
 use faultline_lab::retelling::{RETOLD_STEPS_MAX, retold};
-use faultline_lab::{Command, Input, Scenario, Session, StoryPhase};
+use faultline_lab::{Command, DisplayState, Input, Scenario, Session, StoryPhase, describe, saved};
 
 pub(super) fn wait(session: &mut Session, milliseconds: u64) {
-    go_to(session, session.moment().time + Span::millis(milliseconds));
+    go_to(session, session.timeline().moment().time + Span::millis(milliseconds));
 }
 
 pub(super) fn act(session: &mut Session, input: Input, then_ms: u64) {
@@ -33,8 +33,10 @@ fn usual_session(protocol: &str) -> Session {
     let (mut session, node) = (open(&sandbox(protocol)), NodeId(1));
     wait(&mut session, 300);
     for fault in [Input::Crash { node }, Input::Restart { node }] {
-        let button =
-            playground::narration_of(&session).expect("it has a playground").buttons.remove(0);
+        let button = playground::narration_of(&session, None)
+            .expect("it has a playground")
+            .buttons
+            .remove(0);
         act(&mut session, button.input, 300);
         act(&mut session, fault, 300);
     }
@@ -50,7 +52,7 @@ fn problems(session: &mut Session) -> Vec<String> {
     let own = text.split('.').filter(|sentence| !sentence.contains(" answers: "));
     let mut words = own.flat_map(|it| it.split(|letter: char| !letter.is_alphabetic()));
     let is_personal = words.any(|word| ["You", "you", "your"].contains(&word));
-    let mut violations = playground::journal_of(session);
+    let mut violations = playground::journal_of(session, &DisplayState::default());
     violations.retain(|line| line.icon == JournalIcon::Violation);
     let is_translated = ["es", "zh-Hans"].iter().all(|tag| {
         let other = in_language(tag, || retold(session)).expect("it can be told");
@@ -78,17 +80,17 @@ fn problems(session: &mut Session) -> Vec<String> {
 pub(super) fn shows_same_run(session: &mut Session, story: &Scenario) -> bool {
     let mut told = open(&Scenario::from_json(&story.to_json()).expect("it is valid"));
     told.tell_story();
-    go_to(session, session.end().time + Span(1));
+    go_to(session, session.timeline().end().time + Span(1));
     // A planned input comes after all nodes have started, so another node may have acted last.
     let nodes = |session: &Session| {
-        let mut nodes = session.scene().nodes;
-        nodes.iter_mut().for_each(|node| node.touched &= session.moment().time.0 > 0);
+        let mut nodes = describe::scene(session.timeline()).nodes;
+        nodes.iter_mut().for_each(|node| node.touched &= session.timeline().moment().time.0 > 0);
         nodes
     };
     story.steps.iter().all(|step| {
         go_to(session, step.at_us);
         go_to(&mut told, step.at_us);
-        told.story().is_some_and(|view| !matches!(view.state, StoryPhase::Left(_)))
+        told.story().view().is_some_and(|view| !matches!(view.state, StoryPhase::Left(_)))
             && nodes(&told) == nodes(session)
     })
 }
@@ -106,7 +108,7 @@ fn a_usual_run_has_a_step_for_each_action_in_its_strip_and_its_sequence_diagram(
         let mut session = usual_session(&start.protocol);
         let story = retold(&session).expect("it can be told");
         let mut problems = problems(&mut session);
-        let inputs = session.scenario().inputs;
+        let inputs = saved::scenario(session.timeline()).inputs;
         for action in inputs.iter().filter(|input| input.after.is_some()) {
             if story.steps.iter().all(|step| step.at_us != action.at) {
                 problems.push(format!("{action:?} has no step"));

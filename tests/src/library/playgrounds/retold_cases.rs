@@ -11,7 +11,9 @@ use faultline_lab::film::{FRAME_MS, Film, FilmPart, FilmProgress};
 use faultline_lab::handout::Handout;
 use faultline_lab::playground::{self, buttons_at};
 use faultline_lab::retelling::{RETOLD_STEPS_MAX, retold, retold_scenario};
-use faultline_lab::{Input, Party, Scenario, ScheduledInput, Session, link, script};
+use faultline_lab::{
+    DisplayState, Input, Party, Scenario, ScheduledInput, Session, link, saved, script,
+};
 
 fn cut(sides: &[&[u32]]) -> Input {
     let side = |side: &&[u32]| side.iter().map(|node| Party::Node(NodeId(*node))).collect();
@@ -50,7 +52,7 @@ fn a_lost_write_is_told_from_the_page_from_a_link_and_from_a_file() {
     let story = tells(&session, &parts);
     assert!(story.story_end() < Some(Time(1_500_000)), "idle heartbeats are not told");
     assert!(!drawn(&story, StoryViewKind::Graph).contains("OK up to 1"), "it crosses the wall");
-    let linked = link::decode(&session.fragment()).expect("it is a link");
+    let linked = link::decode(&saved::fragment(session.timeline())).expect("it is a link");
     assert_eq!(retold_scenario(&linked).expect("it plays").steps, story.steps);
     tells(&open(&Scenario { steps: Vec::new(), ..story }), &parts);
 }
@@ -128,7 +130,7 @@ fn a_violation_is_told_among_many_actions() {
     }
     (0..5).for_each(|node| act(&mut session, Input::Restart { node: NodeId(node) }, 1));
     (0..20).for_each(|_| ask(&mut session, 0, 100));
-    let mut violations = playground::journal_of(&session);
+    let mut violations = playground::journal_of(&session, &DisplayState::default());
     violations.retain(|line| line.icon == faultline_lab::playground::JournalIcon::Violation);
     assert!(!violations.is_empty());
     tells(&session, &Vec::from_iter(violations.iter().map(|line| line.text.as_str())));
@@ -140,7 +142,7 @@ fn healing_one_of_two_walls_is_no_split() {
     act(&mut session, cut(&[&[0], &[1], &[2, 3, 4]]), 10);
     act(&mut session, cut(&[&[0, 1], &[2, 3, 4]]), 10);
     tells(&session, &["has 3 parts", "reconnects n1 with n2"]);
-    let event = playground::narration_of(&session)
+    let event = playground::narration_of(&session, None)
         .and_then(|mut it| it.faults.pop())
         .expect("it is listed");
     assert_eq!(event.text, "A part of the network heals: n1 and n2 are on the same side again.");

@@ -6,8 +6,11 @@ use crate::library::pictures::{STAGES, go_to, shape_flaws, text_flaws};
 use crate::library::receipts::{grade, receipt};
 use faultline_kernel::{Span, Time};
 use faultline_lab::course::{Course, Item, Progress};
+use faultline_lab::picture::Figures;
 use faultline_lab::playground::{self, Follower, Narration, SentenceRow, goals_of};
-use faultline_lab::{Command, Scenario, ScheduledInput, Session, settings};
+use faultline_lab::{
+    Command, DisplayState, NodeId, Scenario, ScheduledInput, Session, describe, saved, settings,
+};
 use serde::Deserialize;
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -29,36 +32,49 @@ fn open(scenario: Scenario) -> Result<Session, String> {
     Ok(session)
 }
 
-fn narration(session: &Session) -> Narration {
-    playground::narration_of(session).expect("the protocol has a playground")
+fn narration(session: &Session, selected: Option<NodeId>) -> Narration {
+    playground::narration_of(session, selected).expect("the protocol has a playground")
 }
 
 fn told(session: &Session) -> String {
-    let sentences = narration(session).sentences.into_iter();
+    let sentences = narration(session, None).sentences.into_iter();
     let sentences: String = sentences.map(|it| format!(" [{}] {}", it.id, it.text)).collect();
-    let lines =
-        playground::journal_of(session).into_iter().filter_map(|line| Some(line.sentence?.id));
-    format!("at {} s:{sentences} after {:?}", session.moment().time, Vec::from_iter(lines))
+    let lines = playground::journal_of(session, &DisplayState::default())
+        .into_iter()
+        .filter_map(|line| Some(line.sentence?.id));
+    format!(
+        "at {} s:{sentences} after {:?}",
+        session.timeline().moment().time,
+        Vec::from_iter(lines)
+    )
 }
 
 /// The sentence about the situation or the latest line of the journal that has this id.
 pub(super) fn said(session: &Session, id: &str) -> Option<SentenceRow> {
-    let lines = playground::journal_of(session).into_iter().rev().filter_map(|line| line.sentence);
-    narration(session).sentences.into_iter().chain(lines).find(|sentence| sentence.id == id)
+    let lines = playground::journal_of(session, &DisplayState::default())
+        .into_iter()
+        .rev()
+        .filter_map(|line| line.sentence);
+    narration(session, None).sentences.into_iter().chain(lines).find(|sentence| sentence.id == id)
 }
 
-pub(super) fn take_step(session: &mut Session, step: &Value) -> Result<(), String> {
+pub(super) fn take_step(
+    session: &mut Session,
+    display: &mut DisplayState,
+    step: &Value,
+) -> Result<(), String> {
     if let Some(wait) = step["wait_ms"].as_u64() {
-        let until = session.moment().time + Span::millis(wait);
+        let until = session.timeline().moment().time + Span::millis(wait);
         go_to(session, until);
     } else if let Some(node) = step["select"].as_str() {
-        session.select(faultline_kernel::NodeId::parse(node));
+        display.selected = NodeId::parse(node);
     } else if let Some(id) = step["says"].as_str() {
         said(session, id).ok_or_else(|| format!("{id} is not said {}", told(session)))?;
     } else {
         let input = match step["press"].as_str() {
             Some(id) => {
-                let button = narration(session).buttons.into_iter().find(|it| it.id == id);
+                let button =
+                    narration(session, display.selected).buttons.into_iter().find(|it| it.id == id);
                 button.ok_or_else(|| format!("no button {id} {}", told(session)))?.input
             }
             None => {
@@ -96,38 +112,41 @@ pub(super) fn begin(start: &Scenario, script: &Script) -> Result<Session, String
 
 fn play(start: &Scenario, script: &Script, auditor: &mut Auditor) -> Result<(), String> {
     let (mut session, mut times) = (begin(start, script)?, Vec::new());
+    let mut display = DisplayState::default();
     for step in &script.steps {
-        take_step(&mut session, step)?;
-        times.push(session.moment().time);
+        take_step(&mut session, &mut display, step)?;
+        times.push(session.timeline().moment().time);
     }
-    auditor.check_run("a session", &session.scenario(), times);
-    let journal = playground::point_at_narration(&mut session)
+    auditor.check_run("a session", &saved::scenario(session.timeline()), times);
+    let journal = playground::point_at_narration(&session, &mut display)
         .expect("the protocol has a playground")
         .journal;
-    if journal.is_empty() && session.can_undo() {
+    if journal.is_empty() && session.timeline().can_undo() {
         return Err("the journal is empty".to_owned());
     }
-    for picture in STAGES.map(|size| session.picture(size)) {
+    for picture in STAGES.map(|size| describe::picture_with(&session, &display, Figures::ALL, size))
+    {
         if let Some(flaw) = [text_flaws(&picture), shape_flaws(&picture)].concat().first() {
             return Err(format!("on a stage {} wide: {flaw}", picture.size.x));
         }
     }
-    let goals = narration(&session).goals;
+    let goals = narration(&session, display.selected).goals;
     match &script.goal {
         Some(id) if !goals.iter().any(|goal| goal.id == id && goal.is_reached) => {
             Err(format!("{id} is not reached {}", told(&session)))
         }
-        Some(id) => earns_its_point(&session, id),
+        Some(id) => earns_its_point(&session, display.selected, id),
         None => Ok(()),
     }
 }
 
 /// In a course, the run that has reached a goal goes into a receipt and is replayed.
-fn earns_its_point(session: &Session, goal: &str) -> Result<(), String> {
-    let item = Item::goal(&format!("{}/{goal}", session.protocol())).expect("it is listed");
+fn earns_its_point(session: &Session, selected: Option<NodeId>, goal: &str) -> Result<(), String> {
+    let item =
+        Item::goal(&format!("{}/{goal}", session.timeline().protocol())).expect("it is listed");
     let course = Course::new("A course", "", vec![item]).expect("it has a title and an item");
     let mut progress = Progress::default();
-    progress.note_goal(session, goal);
+    progress.note_goal(session, selected, goal);
     let graded = grade(&course, &receipt(&course, "Ann", &progress));
     (graded.score == 1).then_some(()).ok_or(format!("{goal} earns no point: {:?}", graded.notes))
 }
@@ -152,18 +171,24 @@ fn a_reader_can_reach_every_goal_and_is_told_what_happens() {
 fn a_start_is_alive_within_three_seconds_and_reaches_no_goal_by_itself() {
     check_each(|start| {
         let mut session = open(start.clone()).expect("the start is sound");
-        let (controls, first) = (playground::controls_of(&session), narration(&session));
+        let (controls, first) = (playground::controls_of(&session), narration(&session, None));
         session.apply(Command::Play).expect("it can play");
+        let mut display = DisplayState::default();
         let mut follower = Follower::default();
         let is_alive = (0..60).any(|_| {
-            follower.follow(&mut session);
+            follower.follow(&mut session, &mut display);
             session.tick(50.0);
-            !session.scene().messages.is_empty()
+            !describe::scene(session.timeline()).messages.is_empty()
         });
         let mut reached = Vec::new();
         for part in 1..=20 {
             go_to(&mut session, Time(part * part * 10_000));
-            reached.extend(narration(&session).goals.into_iter().filter(|goal| goal.is_reached));
+            reached.extend(
+                narration(&session, display.selected)
+                    .goals
+                    .into_iter()
+                    .filter(|goal| goal.is_reached),
+            );
         }
         let unearned = format!("{:?} is reached by waiting", reached.first().map(|goal| goal.id));
         let demands = [

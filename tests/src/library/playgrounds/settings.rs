@@ -4,7 +4,7 @@ use super::check_each;
 use crate::library::pictures::go_to;
 use faultline_kernel::{NodeId, Time};
 use faultline_lab::settings::{self, Setting, SettingRow};
-use faultline_lab::{Command, Input, RoleShape, Scenario, Session, playground};
+use faultline_lab::{Command, Input, RoleShape, Scenario, Session, describe, playground, saved};
 
 /// Of a longer slider, so many values are tried at even distances.
 const VALUES_MAX: u64 = 200;
@@ -34,7 +34,11 @@ fn refusals(session: &Session) -> Vec<String> {
         let step = usize::try_from((row.max - row.min) / VALUES_MAX + 1).expect("it is small");
         (row.min..row.max).step_by(step).chain([row.max]).find_map(|value| {
             let error = settings::with_setting(session, &row, value).err()?;
-            Some(format!("{} = {value} with {:?}: {error}", row.name, session.scenario().config))
+            Some(format!(
+                "{} = {value} with {:?}: {error}",
+                row.name,
+                saved::scenario(session.timeline()).config
+            ))
         })
     };
     playground::controls_of(session)
@@ -100,7 +104,7 @@ fn contradicted_knobs_move_to_their_nearest_valid_values() {
 #[test]
 #[cfg(not(feature = "selection"))]
 fn a_scenario_with_quorums_that_may_miss_is_refused_with_the_name_of_the_switch() {
-    let mut scenario = plain("leaderless").scenario();
+    let mut scenario = saved::scenario(plain("leaderless").timeline());
     scenario.config.insert("read_quorum".to_owned(), 1);
     let error = scenario.check().expect_err("R + W = N").to_string();
     assert!(error.contains("to try it anyway, set quorums_may_miss = 1"), "{error}");
@@ -115,7 +119,7 @@ fn a_partition_keeps_its_two_sides_when_the_cluster_grows_or_shrinks() {
     };
     session.apply(Command::Intervene(cut([&[0, 3, 4], &[1, 2]]))).expect("it can be cut");
     let inputs = |servers| {
-        let scenario = set(&session, "servers", servers).scenario();
+        let scenario = saved::scenario(set(&session, "servers", servers).timeline());
         scenario.inputs.into_iter().map(|scheduled| scheduled.input).collect::<Vec<_>>()
     };
     assert_eq!(inputs(9), [cut([&[0, 3, 4, 5, 6, 7, 8], &[1, 2]])]);
@@ -128,11 +132,14 @@ fn a_partition_keeps_its_two_sides_when_the_cluster_grows_or_shrinks() {
 fn the_refusal_of_a_follower_is_the_latest_event() {
     let mut session = plain("raft");
     go_to(&mut session, Time(500_000));
-    let follower = session.scene().nodes.into_iter().find(|it| it.role.shape != RoleShape::Crowned);
+    let follower = describe::scene(session.timeline())
+        .nodes
+        .into_iter()
+        .find(|it| it.role.shape != RoleShape::Crowned);
     let request = Input::request(follower.expect("only one leads").id, None);
     for command in [Command::Intervene(request), Command::Play] {
         session.apply(command).expect("it is possible");
-        let latest = session.sentence().expect("something has happened");
+        let latest = describe::sentence(&session).expect("something has happened");
         assert!(latest.text.contains("not the leader"), "{latest:?}");
     }
 }

@@ -5,12 +5,13 @@ use crate::library::pictures::{STAGES, go_to, outlines};
 use crate::support::iterations::in_turn;
 use crate::support::random_commands::{apply, open};
 use faultline_kernel::{NodeId, Span};
-use faultline_lab::picture::{Picture, Point, partition};
-use faultline_lab::{Command, Input, Scenario, Session, playground};
+use faultline_lab::picture::{Figures, Picture, Point, partition};
+use faultline_lab::{Command, DisplayState, Input, Scenario, Session, describe, playground, saved};
 
 /// A reader who watches the nodes.
 struct Watcher {
     session: Session,
+    display: DisplayState,
     picture: Picture,
     problems: Vec<String>,
 }
@@ -24,12 +25,12 @@ impl Watcher {
     fn watch(&mut self, cause: &str, input: Input) {
         apply(&mut self.session, Command::Intervene(input));
         for wait_ms in [0, 30, 700] {
-            let until = self.session.moment().time + Span::millis(wait_ms);
+            let until = self.session.timeline().moment().time + Span::millis(wait_ms);
             go_to(&mut self.session, until);
-            playground::point_at_narration(&mut self.session);
+            playground::point_at_narration(&self.session, &mut self.display);
             let (size, members, before) =
                 (self.picture.size, self.nodes(), outlines(&self.picture));
-            self.picture = self.session.picture(size);
+            self.picture = describe::picture_with(&self.session, &self.display, Figures::ALL, size);
             let place = format!("{wait_ms} ms after {cause}, {} wide", size.x);
             let mut pairs = before.into_iter().zip(outlines(&self.picture));
             // Nodes make space for one that joins.
@@ -44,7 +45,9 @@ impl Watcher {
     }
 
     fn press_all(&mut self) {
-        for button in playground::narration_of(&self.session).expect("it is a playground").buttons {
+        for button in
+            playground::narration_of(&self.session, None).expect("it is a playground").buttons
+        {
             self.watch(button.id, button.input);
         }
     }
@@ -80,9 +83,15 @@ pub(in crate::library) fn wall_flaws(picture: &Picture) -> Vec<String> {
 }
 
 fn problems_on(start: &Scenario, stage: Point) -> Vec<String> {
-    let mut session = open(start);
-    playground::point_at_narration(&mut session);
-    let mut reader = Watcher { picture: session.picture(stage), session, problems: Vec::new() };
+    let session = open(start);
+    let mut display = DisplayState::default();
+    playground::point_at_narration(&session, &mut display);
+    let mut reader = Watcher {
+        picture: describe::picture_with(&session, &display, Figures::ALL, stage),
+        session,
+        display,
+        problems: Vec::new(),
+    };
     let nodes = reader.nodes();
     reader.press_all();
     reader.draw_partition(|index| usize::from(index > 0));
@@ -115,6 +124,10 @@ fn no_node_makes_way_for_the_headings_of_a_view_that_counts_only_in_a_partition(
         let start = faultline_lab::library_scenario(protocol, super::SCENE).expect("it is there");
         let mut session = open(&start);
         session.set_focus(view);
-        assert_eq!(problems_on(&session.scenario(), STAGES[0]), [""; 0], "{protocol}");
+        assert_eq!(
+            problems_on(&saved::scenario(session.timeline()), STAGES[0]),
+            [""; 0],
+            "{protocol}"
+        );
     }
 }

@@ -3,7 +3,9 @@
 use super::check_each;
 use faultline_lab::before_and_after::{Values, shown_run, telling_end};
 use faultline_lab::metrics::{measure, telling_metrics};
-use faultline_lab::{Command, Input, Scenario, Session, Span, Time, playground, settings};
+use faultline_lab::{
+    Command, Input, Scenario, Session, Span, Time, describe, playground, settings,
+};
 
 fn apply(session: &mut Session, command: Command) {
     session.apply(command).expect("it is possible");
@@ -15,17 +17,23 @@ fn used(start: &Scenario) -> Session {
     let mut session = Session::open(start.clone()).expect("it is valid");
     while session.work(100_000) {}
     let wait = |session: &mut Session| {
-        let later = session.moment().time + Span::millis(300);
+        let later = session.timeline().moment().time + Span::millis(300);
         apply(session, Command::RunTo(later));
     };
     wait(&mut session);
     let buttons =
-        playground::narration_of(&session).expect("it has a playground").buttons.into_iter();
+        playground::narration_of(&session, None).expect("it has a playground").buttons.into_iter();
     for button in buttons.filter(|button| !matches!(button.input, Input::Crash { .. })) {
         apply(&mut session, Command::Intervene(button.input));
         wait(&mut session);
     }
-    let node = session.scene().nodes.iter().take(3).next_back().expect("it has nodes").id;
+    let node = describe::scene(session.timeline())
+        .nodes
+        .iter()
+        .take(3)
+        .next_back()
+        .expect("it has nodes")
+        .id;
     apply(&mut session, Command::Intervene(Input::Crash { node }));
     session
 }
@@ -40,7 +48,7 @@ fn each_telling_metric_has_words_and_a_value_and_a_control_moves_one() {
     check_each(|start| {
         let (session, telling) = (used(start), telling_metrics(&start.protocol));
         let run = shown_run(&session);
-        let until = telling_end(&run, session.end().time);
+        let until = telling_end(&run, session.timeline().end().time);
         let before = values(&run, until);
         let mut problems = Vec::new();
         if !(2..=3).contains(&telling.len()) {

@@ -214,7 +214,7 @@ fn a_pause_ends_when_damage_restarts_the_node() {
     scenario.inputs = serde_json::from_value(inputs).expect("these are inputs");
     let played = Played::until(scenario, Time(1_000_000));
     let events_at_n1 = |kind| {
-        let all = (0..played.session.event_count()).zip(played.run.log().iter_from(0));
+        let all = (0..played.session.timeline().event_count()).zip(played.run.log().iter_from(0));
         let own = all.filter(|(_, it)| it.kind() == kind && it.node_id() == Some(NodeId(0)));
         own.map(|(event, _)| event).collect::<Vec<u32>>()
     };

@@ -48,13 +48,15 @@ impl Played {
     }
 
     fn notes(&self, id: &str) -> Vec<u32> {
-        (0..self.session.event_count()).filter(|event| self.note(*event) == Some(id)).collect()
+        (0..self.session.timeline().event_count())
+            .filter(|event| self.note(*event) == Some(id))
+            .collect()
     }
 
     /// The last event of each kind, such as each kind of note.
     fn sample(&self) -> Vec<u32> {
         let kind = |event: &u32| self.run.log().get(*event).map(|it| (it.kind(), it.subkind()));
-        let mut events: Vec<u32> = (0..self.session.event_count()).collect();
+        let mut events: Vec<u32> = (0..self.session.timeline().event_count()).collect();
         events.sort_by_key(kind);
         let groups = events.chunk_by(|one, other| kind(one) == kind(other));
         groups.filter_map(|events| events.last().copied()).collect()

@@ -169,7 +169,8 @@ fn a_miner_that_is_asked_for_blocks_does_not_apply_the_line_of_the_one_that_asks
         let kind = delivery.map(|it| played.run.about().messages[usize::from(it.subkind())].id);
         kind == Some("ask-for-blocks")
     };
-    let event = (0..played.session.event_count()).find(is_question).expect("a miner asks");
+    let event =
+        (0..played.session.timeline().event_count()).find(is_question).expect("a miner asks");
     let algorithm = why::algorithm_of(&played.session, &about(event)).expect("it has pseudocode");
     assert_eq!(algorithm.applied.map(|it| algorithm.lines[it.line].id), Some("serve"));
 }
@@ -210,7 +211,7 @@ fn an_address_is_sent_by_the_line_of_the_name_server_or_by_that_of_the_forger() 
                 played.run.about().messages[usize::from(it.subkind())].id == "address"
             })
         };
-        for event in (0..played.session.event_count()).filter(is_address).take(20) {
+        for event in (0..played.session.timeline().event_count()).filter(is_address).take(20) {
             let algorithm =
                 why::algorithm_of(&played.session, &about(event)).expect("it has pseudocode");
             let applied = algorithm.applied.expect("a line sends it");

@@ -7,7 +7,7 @@ mod wording;
 use crate::support::random_commands::settle;
 use faultline_lab::script::{self, RemarkKind};
 use faultline_lab::writing::write_down;
-use faultline_lab::{Command, HeadlessRun, Input, Scenario, Session, Time, link};
+use faultline_lab::{Command, HeadlessRun, Input, Scenario, Session, Time, link, saved};
 use faultline_sim::EventKind;
 
 fn apply(session: &mut Session, command: Command) {
@@ -37,8 +37,8 @@ fn written(session: &Session) -> Result<String, String> {
         return Err(format!("{remark}\n{text}"));
     }
     // The last action may have been rounded up.
-    let end = Time(session.end().time.0 + 10_000);
-    let shown = session.scenario().current_branch().unwrap();
+    let end = Time(session.timeline().end().time.0 + 10_000);
+    let shown = saved::scenario(session.timeline()).current_branch().unwrap();
     let [own, other] = [shown, played.into_scenario().unwrap()].map(|it| history(&it, end));
     if own != other {
         return Err(format!("{:?}\n{text}", own.iter().zip(&other).find(|(a, b)| a != b)));

@@ -8,7 +8,7 @@ use crate::support::iterations::{IS_FULL, iterations};
 use faultline_lab::playground::{self, STARTS, carried, start_scene};
 use faultline_lab::writing::write_down;
 use faultline_lab::{
-    Command, Input, Scenario, Time, library, library_scenario, link, protocols, script,
+    Command, Input, Scenario, Time, library, library_scenario, link, protocols, saved, script,
 };
 
 /// One of so many stories and chapters of tours is taken.
@@ -34,7 +34,8 @@ fn try_all(all: &[Scenario], seeds: u64, trial: impl Fn(&mut Reader) -> Result<(
         (0..seeds).find_map(|seed| {
             let mut reader = Reader::of(scenario.clone(), seed);
             let failure = trial(&mut reader).err()?;
-            let (link, name) = (link::encode(&reader.session.scenario()), &scenario.title);
+            let (link, name) =
+                (link::encode(&saved::scenario(reader.session.timeline())), &scenario.title);
             Some(format!("{} “{name}”, seed {seed}: {failure}\n#{link}", scenario.protocol))
         })
     });
@@ -68,10 +69,10 @@ fn has_lines_since(reader: &Reader, since: Time) -> Result<(), String> {
 
 /// Leaves a story at one of its steps, or on the way to one.
 fn ask_what_if(reader: &mut Reader) {
-    let steps = reader.session.opened_scenario().steps.clone();
+    let steps = reader.session.timeline().opened_scenario().steps.clone();
     let step = reader.pick(steps).unwrap().at_us.0;
     let before = reader.below(2) * reader.below(30_000);
-    let begin = reader.session.opened_scenario().story_begin().unwrap_or_default();
+    let begin = reader.session.timeline().opened_scenario().story_begin().unwrap_or_default();
     reader.earliest = begin;
     reader.session.tell_story();
     reader.command(Command::RunTo(Time(step.saturating_sub(before)).max(begin)));
@@ -99,12 +100,12 @@ fn every_slider_and_button_of_a_playground_has_words() {
         reader.command(Command::RunTo(Time(100_000)));
         for index in 0..playground::controls_of(&reader.session).len() {
             reader.slide(index);
-            for button in playground::narration_of(&reader.session).unwrap().buttons {
+            for button in playground::narration_of(&reader.session, None).unwrap().buttons {
                 reader.command(Command::Intervene(button.input));
             }
         }
         let text = written(&reader.session)?;
-        let is_named = text.starts_with(&format!("from {}/", reader.session.protocol()));
+        let is_named = text.starts_with(&format!("from {}/", reader.session.timeline().protocol()));
         if is_named { Ok(()) } else { Err(format!("its start has no name\n{text}")) }
     });
 }
@@ -128,12 +129,13 @@ fn a_what_if_in_a_tour_continues_its_script() {
     try_all(&Vec::from_iter(chapters), seeds(10), |reader| {
         ask_what_if(reader);
         // Where blocks are found once an hour, a single step goes beyond what `at` can name.
-        if reader.session.end().time > Time(3_600_000_000) {
+        if reader.session.timeline().end().time > Time(3_600_000_000) {
             let said =
                 write_down(&reader.session).err().map(|it| it.to_string()).unwrap_or_default();
             return if said.contains("3600 s at most. Save it") { Ok(()) } else { Err(said) };
         }
-        let (text, own) = (written(&reader.session)?, reader.session.opened_scenario().script());
+        let (text, own) =
+            (written(&reader.session)?, reader.session.timeline().opened_scenario().script());
         let continues = script::first_line(&text) == own.and_then(script::first_line);
         if continues { Ok(()) } else { Err(format!("it begins otherwise\n{text}")) }
     });
@@ -158,7 +160,8 @@ fn five_minutes_of_play_fit_in_every_playground() {
 fn a_run_that_was_taken_into_the_playground_is_written_as_lines() {
     let chapters = tours().into_iter().flat_map(|tour| scripts(&tour)).step_by(STRIDE);
     try_all(&Vec::from_iter(chapters.chain(stories()).step_by(4)), 1, |reader| {
-        let step = reader.pick(reader.session.opened_scenario().steps.clone()).unwrap().at_us;
+        let step =
+            reader.pick(reader.session.timeline().opened_scenario().steps.clone()).unwrap().at_us;
         reader.command(Command::RunTo(step));
         (reader.session, reader.earliest) = (Reader::of(carried(&reader.session), 0).session, step);
         for _ in 0..4 {

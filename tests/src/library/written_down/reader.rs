@@ -3,7 +3,7 @@
 use crate::support::random_commands::settle;
 use faultline_kernel::{KeyedRng, RngPurpose};
 use faultline_lab::playground::{self, ControlChange, buttons_at, fresh_start};
-use faultline_lab::{Command, Input, NodeId, Scenario, Session, Time, moves};
+use faultline_lab::{Command, Input, NodeId, Scenario, Session, Time, describe, moves};
 
 pub(super) struct Reader {
     pub(super) session: Session,
@@ -37,9 +37,9 @@ impl Reader {
 
     /// Lets time pass, steps through an instant, goes back, or stays.
     pub(super) fn move_in_time(&mut self) {
-        let now = self.session.moment().time.0;
+        let now = self.session.timeline().moment().time.0;
         let command = match self.below(10) {
-            _ if self.session.waits_for_move() => return,
+            _ if self.session.story().waits_for_move() => return,
             0 => return,
             1 | 2 => Command::StepForward,
             3 => Command::StepBack,
@@ -49,19 +49,20 @@ impl Reader {
         };
         self.command(command);
         // Before the end of the first instant, not all nodes may have started.
-        if self.session.moment().time <= self.earliest {
+        if self.session.timeline().moment().time <= self.earliest {
             self.command(Command::SeekTime(self.earliest));
         }
     }
 
     /// Uses a menu or a tool of the picture.
     pub(super) fn make_gesture(&mut self) {
-        let absent = self.session.absent_nodes();
-        let nodes = (0..).map(NodeId).take(self.session.nodes());
+        let absent = self.session.timeline().absent_nodes();
+        let nodes = (0..).map(NodeId).take(self.session.timeline().nodes());
         let nodes = Vec::from_iter(nodes.filter(|node| !absent.contains(node)));
         let [from, to] = [(); 2].map(|()| self.pick(nodes.clone()).unwrap());
-        let message = self.pick(self.session.scene().messages).map(|it| it.name);
-        let panel = message.and_then(|it| self.session.message_panel(&it));
+        let message =
+            self.pick(describe::scene(self.session.timeline()).messages).map(|it| it.name);
+        let panel = message.and_then(|it| describe::message_panel(self.session.timeline(), &it));
         let offers = match (self.below(12), panel) {
             (0..=3, Some(panel)) => panel.actions.into_iter().map(|it| it.input).collect(),
             (4, _) if from != to => {
@@ -80,7 +81,7 @@ impl Reader {
             }
             (8, _) => buttons_at(&self.session, from).into_iter().map(|it| it.input).collect(),
             _ => {
-                let actions = self.session.node_panel(from).unwrap().actions;
+                let actions = describe::node_panel(self.session.timeline(), from).unwrap().actions;
                 actions.into_iter().map(|it| it.input).collect()
             }
         };
@@ -90,7 +91,8 @@ impl Reader {
     }
 
     pub(super) fn press_button(&mut self) {
-        let Some(button) = self.pick(playground::narration_of(&self.session).unwrap().buttons)
+        let Some(button) =
+            self.pick(playground::narration_of(&self.session, None).unwrap().buttons)
         else {
             return;
         };
@@ -125,7 +127,7 @@ impl Reader {
     /// Does anything that a playground offers.
     pub(super) fn play_around(&mut self) {
         match self.below(16) {
-            0 => self.command(Command::Intervene(self.session.step_by_step_switch())),
+            0 => self.command(Command::Intervene(self.session.timeline().step_by_step_switch())),
             1 => self.command(Command::Undo),
             2 => {
                 let index = self.pick(0..60).unwrap();

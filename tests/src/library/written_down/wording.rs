@@ -75,7 +75,7 @@ fn a_what_if_keeps_the_lines_so_far_and_the_arrival_of_a_late_message() {
     let so_far =
         "raft A B C\n# The election\nA times out\n  RequestVote to C is late\n> A leads.\n";
     let mut session = of_script(&format!("{so_far}write x=1\ndeliver\n> C hears of it."));
-    let step = session.opened_scenario().steps[0].at_us;
+    let step = session.timeline().opened_scenario().steps[0].at_us;
     act(&mut session, step.0, Input::Crash { node: NodeId(1) });
     apply(&mut session, Command::RunTo(Time(300_000)));
     let text = written(&session).unwrap();
@@ -101,7 +101,7 @@ fn a_what_if_leaves_out_a_line_about_messages_that_it_has_prevented() {
 fn a_what_if_before_the_last_wait_keeps_the_arrival_of_a_late_message() {
     let so_far = "raft A B C\nA times out\n  RequestVote to C is late\n> A leads.\n";
     let mut session = of_script(&format!("{so_far}wait 1ms"));
-    let step = session.opened_scenario().steps[0].at_us;
+    let step = session.timeline().opened_scenario().steps[0].at_us;
     act(&mut session, step.0, Input::Crash { node: NodeId(1) });
     apply(&mut session, Command::RunTo(Time(300_000)));
     let text = written(&session).unwrap();

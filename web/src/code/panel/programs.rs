@@ -23,7 +23,8 @@ impl CodePanel {
     /// Shows what the user has made of the program. A run of the library, as it is, gives way to
     /// the code that was written last; any other link keeps its own.
     pub(super) fn open_own_code(&mut self, ctx: &Context<Self>) {
-        let is_start = self.is_unchanged(ctx) && ctx.props().lab.read(|it| !it.opens_at_a_moment());
+        let is_start =
+            self.is_unchanged(ctx) && ctx.props().lab.read(|it| !it.story().opens_at_a_moment());
         // A page around this one can read the run, so there only the user runs what was kept.
         let is_framed = host_results::host().is_some();
         // The plain link leads to this workload, and stands for all of them.

@@ -9,6 +9,7 @@ use crate::base::lab::{ARROWS_MAX, EXPORTED_EVENTS_MAX, Session, link};
 use crate::base::words;
 use crate::browser::page_url::EMBED;
 use crate::opening::{local_files, single_file};
+use faultline_lab::saved;
 use faultline_lab::{log_export, recording};
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -32,7 +33,7 @@ struct TextFile {
 const SCENARIO: TextFile = TextFile {
     word: "page-share-scenario",
     ending: ".faultline.json",
-    write: |session| session.scenario().to_json(),
+    write: |session| saved::scenario(session.timeline()).to_json(),
     events_max: u32::MAX,
 };
 const RECORDING: TextFile = TextFile {
@@ -95,12 +96,13 @@ pub(super) fn FilesForm(props: &RunProps) -> Html {
 fn view_text(run: &Run, file: &TextFile, text: &str) -> Html {
     let end = text.char_indices().nth(PREVIEW_CHARS_MAX).map(|(index, _)| index);
     let limits = [("events", EXPORTED_EVENTS_MAX.into()), ("arrows", ARROWS_MAX.into())];
+    let events = run.lab().map(|lab| lab.read(|session| session.timeline().event_count()));
     html! {
         <>
             if file.word == SCENARIO.word {
                 <p class="secondary-text">{ words::plain("page-share-drop") }</p>
             }
-            if run.lab().is_some_and(|lab| lab.read(Session::event_count) > file.events_max) {
+            if events.is_some_and(|events| events > file.events_max) {
                 <p class="warning">{ words::say("page-share-part", &limits) }</p>
             }
             { preview(Some(Ok(html! { <pre>{ &text[..end.unwrap_or(text.len())] }</pre> }))) }

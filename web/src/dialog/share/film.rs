@@ -117,8 +117,8 @@ type Line = (u32, String);
 /// The lines of a run, and the indexes of the usual ends; `None` for a story.
 fn lines_of(run: &Run) -> Option<(Vec<Line>, [usize; 2])> {
     let lab = run.lab().filter(|_| FilmPart::whole(&run.here) == FilmPart::WholeRun)?;
-    lab.read(|session| {
-        let journal = playground::journal_of(session);
+    lab.read_displayed(|session, display| {
+        let journal = playground::journal_of(session, display);
         let index = |event| journal.partition_point(|line| line.event < event);
         let ends = usual_ends(session, &journal)?.map(index);
         Some((journal.into_iter().map(|line| (line.event, line.text)).collect(), ends))

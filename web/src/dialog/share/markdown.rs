@@ -77,7 +77,7 @@ async fn write(run: Rc<Run>) -> Result<Written, String> {
     let lab = run.lab().ok_or_else(not_loaded)?;
     let is_loaded = markdown_writer::load().await
         && script_player::load().await
-        && load_protocol(lab.read(Session::protocol)).await;
+        && load_protocol(lab.read(|session| session.timeline().protocol())).await;
     let writer = is_loaded.then(markdown_writer::loaded).flatten().ok_or_else(not_loaded)?;
     lab.read(writer)
 }

@@ -5,7 +5,7 @@ use super::subject::ShareAs;
 use crate::actions::course_place::offers_writing;
 use crate::actions::tour_place::TourPlace;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Scenario, Session, StoryPhase, link};
+use crate::base::lab::{Scenario, StoryPhase, link};
 use crate::base::words;
 use crate::browser::page_url;
 use crate::browser::run_chunks::load_protocol;
@@ -15,6 +15,7 @@ use crate::opening::banners::not_loaded;
 use crate::playground::{self, following};
 use crate::state::lab_handle::LabHandle;
 use faultline_lab::drawing::{STAGE_SIZE, Still};
+use faultline_lab::saved;
 use faultline_lab::swarm::SwarmSession;
 use std::cell::OnceCell;
 use std::rc::Rc;
@@ -81,11 +82,13 @@ impl RunProps {
 
 impl Run {
     pub(super) fn of_session(lab: &LabHandle, tour: Option<TourPlace>) -> Self {
-        let phase = lab.read(Session::story).map(|story| story.state);
-        let is_script = lab.read(|it| it.opened_scenario().script().is_some() && !it.can_undo());
+        let phase = lab.read(|session| session.story().view()).map(|story| story.state);
+        let is_script = lab.read(|it| {
+            it.timeline().opened_scenario().script().is_some() && !it.timeline().can_undo()
+        });
         Self {
             source: Source::Session(lab.clone()),
-            here: Rc::new(lab.read(Session::scenario_for_link)),
+            here: Rc::new(lab.read(|session| saved::scenario_for_link(session.timeline()))),
             opens_at_moment: phase.map_or(!is_script, |phase| phase == StoryPhase::Left(true)),
             sliders: sliders(lab).unwrap_or_default(),
             tour,
@@ -115,7 +118,7 @@ impl Run {
     }
 
     pub(super) fn is_recording(&self) -> bool {
-        self.lab().is_some_and(|lab| lab.read(Session::is_recording))
+        self.lab().is_some_and(|lab| lab.read(|session| session.timeline().is_recording()))
     }
 
     /// Whether it can be shared in this form.
@@ -133,13 +136,16 @@ impl Run {
 
     /// Whether [`Self::story`] has steps. Swarms and diagrams have no journal to make them from.
     pub(super) fn has_steps(&self) -> bool {
-        self.lab().is_some_and(|lab| !lab.read(Session::is_prerecorded))
+        self.lab().is_some_and(|lab| !lab.read(|session| session.timeline().is_prerecorded()))
             || !self.here.steps.is_empty()
     }
 
     /// Whether it is the user's own work, to which the user can give a title.
     pub(super) fn takes_title(&self) -> bool {
-        self.opens_at_moment && self.lab().is_some_and(|lab| !lab.read(Session::is_prerecorded))
+        self.opens_at_moment
+            && self
+                .lab()
+                .is_some_and(|lab| !lab.read(|session| session.timeline().is_prerecorded()))
     }
 
     /// Whether its own story has a next step from here.
@@ -148,8 +154,9 @@ impl Run {
     }
 
     fn can_be_written(&self) -> bool {
-        self.lab().is_some_and(|lab| !lab.has_program() && !lab.read(Session::is_prerecorded))
-            && offers_writing(&page_url::view_options())
+        self.lab().is_some_and(|lab| {
+            !lab.has_program() && !lab.read(|session| session.timeline().is_prerecorded())
+        }) && offers_writing(&page_url::view_options())
     }
 
     /// Its script, unless the run has been changed since that was played.
@@ -174,7 +181,9 @@ impl Run {
     pub(super) fn scenario(&self, at_moment: bool) -> Scenario {
         let here = &*self.here;
         if at_moment {
-            let of_session = self.lab().map(|lab| lab.read(Session::scenario_at_moment));
+            let of_session = self
+                .lab()
+                .map(|lab| lab.read(|session| saved::scenario_at_moment(session.timeline())));
             return of_session.unwrap_or_else(|| here.clone());
         }
         let open_us = match faultline_lab::library_scenario(&here.protocol, &here.library_id) {
@@ -203,7 +212,7 @@ impl Run {
     pub(super) async fn story(&self) -> Result<Rc<Scenario>, String> {
         let Some(lab) = self.lab() else { return Ok(Rc::clone(&self.here)) };
         let documents = documents::load().await?;
-        if !load_protocol(lab.read(Session::protocol)).await {
+        if !load_protocol(lab.read(|session| session.timeline().protocol())).await {
             return Err(not_loaded());
         }
         self.story.get_or_init(|| lab.read(documents.retold).map(Rc::new)).clone()
@@ -212,7 +221,7 @@ impl Run {
 
 /// Only the figure of a reader's own run has sliders.
 fn sliders(lab: &LabHandle) -> Option<Sliders> {
-    if lab.read(Session::task).is_some() {
+    if lab.read(|session| session.story().task()).is_some() {
         return None;
     }
     playground::extent(lab, &page_url::view_options(), false).and(playground::loaded(lab))?;

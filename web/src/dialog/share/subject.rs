@@ -11,7 +11,6 @@ use super::markdown::MarkdownForm;
 use super::pictures::{MomentForm, StoryForm, view_still};
 use super::run::{Run, RunProps, Sliders};
 use crate::actions::tour_place::TourPlace;
-use crate::base::lab::Session;
 use crate::base::words;
 use crate::browser::page_url;
 use crate::code;
@@ -199,9 +198,9 @@ impl Subject {
 }
 
 fn warnings(lab: &LabHandle) -> Vec<String> {
-    let failure = lab.read(|session| failed_check_in(session.opened_scenario()));
+    let failure = lab.read(|session| failed_check_in(session.timeline().opened_scenario()));
     let others = [
-        (lab.read(Session::is_recording), "recording-cannot-link"),
+        (lab.read(|session| session.timeline().is_recording()), "recording-cannot-link"),
         (lab.has_program(), "page-share-code"),
         (lab.has_program() && code::HAS_CHANGES.get(), "page-share-code-changed"),
     ];

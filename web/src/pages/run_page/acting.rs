@@ -4,7 +4,7 @@ use super::RunPage;
 use super::screen::Screen;
 use crate::actions::handover;
 use crate::actions::user_actions::{LowerView, Panel, UserAction};
-use crate::base::lab::{Command, Input, Session, StoryPhase, TaskState, TaskView};
+use crate::base::lab::{Command, Input, StoryPhase, TaskState, TaskView};
 use crate::base::words;
 use crate::browser::browser_storage::set_shortcuts_enabled;
 use crate::browser::full_screen::is_full_screen;
@@ -99,15 +99,17 @@ impl RunPage {
             // A reader who has chosen the moment, or opened the details, wants to look closely.
             _ => telling.is_current && !self.shows_panel(),
         });
-        let had_inboxes = self.lab.read(Session::is_step_by_step);
+        let had_inboxes = self.lab.read(|session| session.timeline().is_step_by_step());
         self.command(command);
-        if !had_inboxes && self.lab.read(Session::is_step_by_step) {
+        if !had_inboxes && self.lab.read(|session| session.timeline().is_step_by_step()) {
             self.common.column.fold();
         }
         if self.screen == Screen::First && view_options.reduced_motion {
             self.skip_to_result();
         } else if self.plays_after_action && !self.lab.has_story() {
-            if !view_options.reduced_motion && !self.lab.read(Session::is_step_by_step) {
+            if !view_options.reduced_motion
+                && !self.lab.read(|session| session.timeline().is_step_by_step())
+            {
                 self.command(Command::Play);
             }
         } else if has_waited && self.lab.is_what_if() {
@@ -117,10 +119,14 @@ impl RunPage {
 
     /// A story that ends at its first step is there already, so the way to it is played again.
     fn read_again(&mut self) {
-        let (now, start) = self.lab.read(|it| (it.moment().time, it.opened_scenario().open_us));
+        let (now, start) = self
+            .lab
+            .read(|it| (it.timeline().moment().time, it.timeline().opened_scenario().open_us));
         self.command(Command::ReadAgain);
         let start = start.unwrap_or_default();
-        if start < now && self.lab.read(|it| !it.pending() && it.moment().time == now) {
+        if start < now
+            && self.lab.read(|it| !it.timeline().pending() && it.timeline().moment().time == now)
+        {
             self.command(Command::SeekTime(start));
             self.command(Command::Continue);
         }
@@ -144,13 +150,13 @@ impl RunPage {
 
     /// A reader who chooses a moment wants to look at it, so the run pauses.
     fn seek(&mut self, command: Command) {
-        self.plays_after_action |= self.lab.read(Session::playing);
+        self.plays_after_action |= self.lab.read(|session| session.playback().playing());
         self.command(Command::Pause);
         self.command(command);
     }
 
     fn change_speed(&mut self, by: i32) {
-        let tempo = next_tempo(self.lab.read(Session::tempo), by);
+        let tempo = next_tempo(self.lab.read(|session| session.playback().tempo()), by);
         self.command(Command::Tempo(tempo));
         // A presenter's controls show it.
         if !is_full_screen() {
@@ -193,15 +199,17 @@ impl RunPage {
     }
 
     pub(super) fn play_or_pause(&mut self, view_options: &ViewOptions) {
-        let playing = self.lab.read(Session::playing);
+        let playing = self.lab.read(|session| session.playback().playing());
         // Also when it is paused: this cancels a seek that is still in progress.
         self.command(Command::Pause);
         self.is_paused_by_reader = playing;
         if playing {
             return;
         }
-        if view_options.has_tools() && self.lab.read(Session::waits_for_move) {
-            self.command(Command::Intervene(self.lab.read(Session::step_by_step_switch)));
+        if view_options.has_tools() && self.lab.read(|session| session.story().waits_for_move()) {
+            self.command(Command::Intervene(
+                self.lab.read(|session| session.timeline().step_by_step_switch()),
+            ));
         }
         let through = self.waits_for_click && view_options.plays_without_reader();
         self.go_on(Command::Play, through);
@@ -212,7 +220,9 @@ impl RunPage {
             return self.reset_for_scenario();
         }
         // Another attempt at a task needs the same tool.
-        if matches!(command, Command::ReturnToStory) && self.lab.read(Session::task).is_none() {
+        if matches!(command, Command::ReturnToStory)
+            && self.lab.read(|session| session.story().task()).is_none()
+        {
             self.tool = None;
         }
         if matches!(command, Command::ReturnToStory) && self.lab.shows_changed_run() {
@@ -235,7 +245,9 @@ impl RunPage {
         }
         if let Err(reason) = self.lab.apply(command) {
             self.warn(reason);
-        } else if intervenes && self.lab.read(Session::task).is_some_and(runs_now) {
+        } else if intervenes
+            && self.lab.read(|session| session.story().task()).is_some_and(runs_now)
+        {
             self.command(Command::Play);
         }
     }

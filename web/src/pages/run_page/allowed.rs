@@ -42,7 +42,7 @@ impl RunPage {
         Allowed {
             permits,
             inspection,
-            is_invited: self.lab.read(Session::task).is_some_and(invites),
+            is_invited: self.lab.read(|session| session.story().task()).is_some_and(invites),
             is_what_if: self.lab.is_what_if(),
             can_seek: awaited.is_empty() && !matches!(layout, Layout::First | Layout::Tour),
             awaited,
@@ -69,11 +69,14 @@ impl RunPage {
         }
         let is_tour = matches!(self.screen, Screen::Tour(_));
         // The tasks of a tour can be solved whatever the options say.
-        let is_for_task = is_tour && inputs.is_some() && self.lab.read(Session::sets_exercise);
+        let is_for_task =
+            is_tour && inputs.is_some() && self.lab.read(|session| session.story().sets_exercise());
         let refuse = |id| UserAction::Banner(Some(words::plain(id)));
         match action {
             _ if !is_for_task && !action.is_allowed(options) => refuse("page-only-shows"),
-            _ if action.changes_run() && self.lab.read(Session::is_recording) => {
+            _ if action.changes_run()
+                && self.lab.read(|session| session.timeline().is_recording()) =>
+            {
                 refuse("recording-cannot-branch")
             }
             UserAction::Escape if self.screen.comparison().is_some() => UserAction::Ask(None),
@@ -108,16 +111,18 @@ fn without_timeline(action: UserAction) -> UserAction {
 fn rules(session: &Session, layout: Layout, options: &ViewOptions) -> Option<Rules> {
     let is_open = |task: &TaskView| !matches!(task.state, TaskState::Done | TaskState::Failed);
     let crashes = || permits(CRASHES, Scope::Anywhere);
-    Some(match (layout, session.task().filter(is_open)) {
+    Some(match (layout, session.story().task().filter(is_open)) {
         (Layout::Tour, Some(task)) if task.interventions_left == Some(0) => {
             (Vec::new(), "page-allows-no-more")
         }
         (Layout::Tour, Some(task)) => return of_task(&task),
-        (Layout::Tour, None) if session.sets_exercise() => (Vec::new(), "page-allows-no-more"),
-        _ if session.is_recording() => (Vec::new(), "recording-cannot-branch"),
+        (Layout::Tour, None) if session.story().sets_exercise() => {
+            (Vec::new(), "page-allows-no-more")
+        }
+        _ if session.timeline().is_recording() => (Vec::new(), "recording-cannot-branch"),
         _ if !options.has_tools() => (Vec::new(), "page-only-shows"),
         (Layout::First, _) => (crashes(), "page-hint-crash"),
-        (Layout::Figure, None) if session.task().is_none() => {
+        (Layout::Figure, None) if session.story().task().is_none() => {
             let mut all = crashes();
             all.append(&mut permits(NETWORK_FAULTS, Scope::Network));
             (all, "page-hint-crash")

@@ -9,7 +9,7 @@ use crate::actions::course_place;
 use crate::actions::scenario_request::{Route, ScenarioRequest};
 use crate::actions::user_actions::{Dialog, UserAction};
 use crate::ask::{self, ask_tab};
-use crate::base::lab::{Command, Session, link};
+use crate::base::lab::{Command, link};
 use crate::browser::page_url::{self, ViewOptions};
 use crate::opening::link_writing::fragment_of;
 use crate::pages::left_runs;
@@ -49,7 +49,7 @@ impl RunPage {
                 self.common.address_bar.push(&page_url::fragment());
             }
         }
-        if self.lab.read(Session::playing) {
+        if self.lab.read(|session| session.playback().playing()) {
             self.command(Command::Pause);
         }
         let behind = self.screen_to_return_to();
@@ -64,7 +64,9 @@ impl RunPage {
     /// Opens the question of the link that has just opened the run, if that run allows it.
     pub(super) fn ask_from_link(&mut self, question: String, behind: Option<Box<Screen>>) {
         let action = UserAction::Ask(Some(question.clone()));
-        if self.lab.has_program() && !action.compares() || self.lab.read(Session::is_prerecorded) {
+        if self.lab.has_program() && !action.compares()
+            || self.lab.read(|session| session.timeline().is_prerecorded())
+        {
             return;
         }
         if !self.withholds(&action) {
@@ -80,7 +82,7 @@ impl RunPage {
         // A comparison is about the run itself, and a changed run must not seem to be kept.
         let needs_run = self.screen.comparison().is_some() || self.is_changed();
         if run.len() + question.len() > link::READ_CHARS_MAX && !needs_run {
-            run = ["p=", self.lab.read(Session::protocol)].concat();
+            run = ["p=", self.lab.read(|session| session.timeline().protocol())].concat();
         }
         Some(run + &question)
     }

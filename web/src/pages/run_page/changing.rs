@@ -3,7 +3,6 @@
 use super::RunPage;
 use crate::actions::setting_change::{Effect, SettingChange};
 use crate::actions::user_actions::{LowerView, OtherRun, UserAction};
-use crate::base::lab::Session;
 use crate::browser::page_url::{self, ViewOptions};
 use crate::panel::change::{self, change_report};
 use faultline_lab::settings::Setting;
@@ -45,7 +44,7 @@ impl RunPage {
         }
         // The session may have refused it.
         if self.lab.view_version(self.view_version.epoch) != before
-            || self.lab.read(Session::pending)
+            || self.lab.read(|session| session.timeline().pending())
         {
             self.lab.note_change(Some(change));
         }

@@ -5,7 +5,7 @@
 use super::RunPage;
 use super::screen::Screen;
 use crate::actions::user_actions::{Dialog, UserAction};
-use crate::base::lab::{Command, Session};
+use crate::base::lab::Command;
 use crate::browser::page_url::ViewOptions;
 use crate::compare::{self, compare_pane};
 use faultline_wasm::host_message::HostRequest;
@@ -36,7 +36,7 @@ impl RunPage {
             }
             // A story opens its own view, also behind a link to a comparison.
             UserAction::ShowView(view) => {
-                *view != self.lab.read(Session::opens_view).map(Into::into)
+                *view != self.lab.read(|session| session.story().opens_view()).map(Into::into)
             }
             UserAction::ShowPanel(Some(_)) => hides_column(),
             UserAction::PlayOrPause
@@ -65,7 +65,9 @@ impl RunPage {
 
     /// Keeps the hidden run still, although a changed setting would let it play.
     pub(super) fn pause_behind_comparison(&mut self) {
-        if self.screen.comparison().is_some() && self.lab.read(|it| it.playing() && !it.pending()) {
+        if self.screen.comparison().is_some()
+            && self.lab.read(|it| it.playback().playing() && !it.timeline().pending())
+        {
             self.command(Command::Pause);
         }
     }

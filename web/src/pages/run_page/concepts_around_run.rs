@@ -2,7 +2,6 @@
 
 use super::RunPage;
 use crate::actions::course_place;
-use crate::base::lab::Session;
 use crate::browser::page_url::ViewOptions;
 use crate::concepts::{self, PlaceProps};
 use crate::course;
@@ -49,7 +48,8 @@ impl RunPage {
     /// The options for the run.
     pub(super) fn options_of_run(&self, view_options: &ViewOptions) -> ViewOptions {
         if !self.screen.is_place() {
-            let editable = view_options.editable && !self.lab.read(Session::is_prerecorded);
+            let editable = view_options.editable
+                && !self.lab.read(|session| session.timeline().is_prerecorded());
             return ViewOptions { editable, ..view_options.clone() };
         }
         let ViewOptions { reduced_motion, editable, .. } = *view_options;

@@ -12,7 +12,7 @@ use crate::state::tours::{self, LISTINGS, Listing};
 use crate::widgets::header::short_title;
 use crate::widgets::icons::{Icon, icon};
 use faultline_lab::playground::start_scene;
-use faultline_lab::{Session, Span, first_screen_news};
+use faultline_lab::{Span, first_screen_news};
 use std::cell::Cell;
 use yew::prelude::*;
 
@@ -39,11 +39,13 @@ pub(crate) fn start(lab: &LabHandle, options: &ViewOptions) -> Result<(), String
 impl RunPage {
     /// Shows what comes of a click to a reader who prefers no motion.
     pub(super) fn skip_to_result(&mut self) {
-        self.command(Command::RunTo(self.lab.read(Session::moment).time + RESULT_AFTER));
+        self.command(Command::RunTo(
+            self.lab.read(|session| session.timeline().moment()).time + RESULT_AFTER,
+        ));
     }
 
     pub(super) fn view_first_screen(&self, playing: bool) -> Html {
-        let protocol = self.lab.read(|session| session.protocol());
+        let protocol = self.lab.read(|session| session.timeline().protocol());
         let address = |fragment: String| ["#", &fragment].concat();
         let tour = words::say("page-first-tour", &[("protocol", short_title(protocol).into())]);
         // A reader who has crashed a server takes this run along.
@@ -55,7 +57,8 @@ impl RunPage {
         let (sign, word) =
             if playing { (Icon::Pause, "page-pause") } else { (Icon::Play, "page-play") };
         let (news, node, count) = self.lab.read(first_screen_news);
-        let (name, all) = (self.lab.names().of(node), self.lab.read(Session::nodes));
+        let (name, all) =
+            (self.lab.names().of(node), self.lab.read(|session| session.timeline().nodes()));
         let arguments = [("node", name.into()), ("count", count.into()), ("all", all.into())];
         let introduction = LISTINGS.iter().find(|tour| tour.id == INTRODUCTION);
         html! {

@@ -24,7 +24,8 @@ impl RunPage {
     pub(super) fn on_frame(&mut self, ctx: &Context<Self>, now: f64) -> bool {
         self.frame = None;
         self.pause_behind_comparison();
-        let played_from = self.lab.read(|it| it.playing().then(|| it.moment().time));
+        let played_from =
+            self.lab.read(|it| it.playback().playing().then(|| it.timeline().moment().time));
         let playground = self.playground().map(|(chunk, _)| chunk.follow);
         // A tour then cuts to its next caption instead.
         let goes_in_steps = ctx.props().view_options.reduced_motion
@@ -65,9 +66,13 @@ impl RunPage {
         let options = &start.view_options;
         let (ended, now) = self.lab.read(|session| {
             // A loop ends with its story, unless the address names another end.
-            let was_told = session.played_through_at().is_some_and(|end| start.start_time < end);
+            let was_told =
+                session.story().played_through_at().is_some_and(|end| start.start_time < end);
             let loops = was_told && options.looped && options.until_ms.is_none();
-            (loops || session.ended() && !session.playing(), session.moment().time)
+            (
+                loops || session.story().run_has_ended() && !session.playback().playing(),
+                session.timeline().moment().time,
+            )
         });
         let was_playing = played_from.is_some();
         let mut commands = commands_at_end(options, start.start_time, was_playing, ended, now);
@@ -97,7 +102,7 @@ impl RunPage {
 
     /// Shows the notice of the session in the banner, and removes it when it no longer applies.
     pub(super) fn update_notice(&mut self) -> bool {
-        let notice = self.lab.read(|session| session.notice().map(str::to_owned));
+        let notice = self.lab.read(|session| session.timeline().notice().map(str::to_owned));
         let notice = join_sentences([notice, self.start_notice()]);
         if notice == self.last_notice {
             return false;

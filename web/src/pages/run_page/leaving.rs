@@ -4,7 +4,7 @@ use super::RunPage;
 use super::screen::Screen;
 use crate::actions::scenario_request::{OpeningStatus, Route, ScenarioRequest, split_at_question};
 use crate::actions::{course_place, handover};
-use crate::base::lab::{Command, Scenario, Session};
+use crate::base::lab::{Command, Scenario};
 use crate::base::words;
 use crate::browser::history;
 use crate::browser::page_url::{self, ViewOptions};
@@ -30,7 +30,7 @@ impl RunPage {
             self.common.address_bar.follow_run();
             return self.show_again(self.screen_to_return_to(), request);
         }
-        let was_playing = self.lab.read(Session::playing);
+        let was_playing = self.lab.read(|session| session.playback().playing());
         let (screen, course) = (self.screen_to_return_to(), course_place::open());
         let carried_as = self.carried_as.clone();
         let lab = match left_runs::take(request) {
@@ -42,9 +42,9 @@ impl RunPage {
         let _ = lab.apply(Command::Pause);
         if request.route == Route::Along {
             self.carried_as = Some(request.source.clone());
-            self.lab.read(Session::protocol).clone_into(&mut left.story_of);
+            self.lab.read(|session| session.timeline().protocol()).clone_into(&mut left.story_of);
             self.plays_after_action = true;
-            if was_playing && self.lab.read(Session::opens_at_a_moment) {
+            if was_playing && self.lab.read(|session| session.story().opens_at_a_moment()) {
                 self.command(Command::Play);
             }
         }
@@ -82,7 +82,9 @@ impl RunPage {
         let options = Screen::of(request).options_at_start(options);
         self.arrive(request, scenario, self.common.column.opened(), &options);
         let replaced = if gives_way { self.lab.clone() } else { self.replaced.take()? };
-        if request.route == Route::Along && self.lab.read(Session::opens_at_a_moment) {
+        if request.route == Route::Along
+            && self.lab.read(|session| session.story().opens_at_a_moment())
+        {
             self.lab.inherit_undo(&replaced);
         }
         Some(replaced)
@@ -155,7 +157,7 @@ impl RunPage {
             name: way_back::name(
                 protocol,
                 &self.title(),
-                &self.lab.read(|it| words::clock_of(it, it.moment().time)),
+                &self.lab.read(|it| words::clock_of(it, it.timeline().moment().time)),
             ),
             story_of: if is_story { protocol } else { "" }.to_owned(),
             has_work,
@@ -177,7 +179,7 @@ impl RunPage {
         let state = lab.telling().map(|telling| telling.state);
         // What was done before a reload cannot be undone, but has a position.
         let opened_with_actions = lab.read(|session| {
-            let scenario = session.opened_scenario();
+            let scenario = session.timeline().opened_scenario();
             scenario.branch != 0
                 || state.is_none() && scenario.inputs.iter().any(|input| input.after.is_some())
         });
@@ -190,7 +192,7 @@ impl RunPage {
             // The progress has what was done for a task or a goal.
             _ if goes_on => state == Some(ReaderState::Changed),
             // Its editor keeps a program.
-            _ if lab.has_program() => lab.read(Session::can_undo),
+            _ if lab.has_program() => lab.read(|session| session.timeline().can_undo()),
             // The story has the actions that were taken along from it.
             _ if self.carried_as.is_some() && matches!(request.route, Route::Back(_)) => {
                 lab.is_readers_work()

@@ -41,7 +41,6 @@ use crate::pages::page::{CommonState, Page};
 use crate::state::lab_handle::{LabHandle, ViewVersion};
 use crate::widgets::frame_loop::FrameLoop;
 use crate::widgets::playback_controls::PlaybackRefs;
-use faultline_lab::open_task;
 use faultline_lab::settings::Setting;
 use gloo::events::EventListener;
 use gloo::render::AnimationFrame;
@@ -171,7 +170,7 @@ impl Component for RunPage {
             playback_refs: PlaybackRefs::default(),
             frame_loop: FrameLoop::default(),
             frame: None,
-            last_notice: lab.read(|session| session.notice().map(str::to_owned)),
+            last_notice: lab.read(|session| session.timeline().notice().map(str::to_owned)),
             waits_for_click: view_options.start_on_click && !matches!(screen, Screen::Tour(_)),
             is_paused_by_reader: false,
             awaits_presenter: false,
@@ -195,7 +194,7 @@ impl Component for RunPage {
             self.leave_comparison_for(action);
             self.make_way_for(action);
         }
-        let slider = self.lab.read(open_task::slider);
+        let slider = self.lab.read(|session| session.story().slider());
         match msg {
             Msg::Frame(now) => return self.on_frame(ctx, now),
             Msg::AddressDue => return self.update_address(),
@@ -219,7 +218,9 @@ impl Component for RunPage {
         }
         // Another value of a task's slider is another run.
         self.view_version.epoch += u32::from(
-            slider.zip(self.lab.read(open_task::slider)).is_some_and(|(old, new)| old != new),
+            slider
+                .zip(self.lab.read(|session| session.story().slider()))
+                .is_some_and(|(old, new)| old != new),
         );
         early_keys::follow(self.common.dialog.get(), self.is_dialog_loaded());
         self.drop_hidden_selection(&ctx.props().view_options);
@@ -230,7 +231,7 @@ impl Component for RunPage {
             self.update_playground(ctx);
         }
         self.update_notice();
-        if self.lab.read(Session::playing) {
+        if self.lab.read(|session| session.playback().playing()) {
             (self.waits_for_click, self.is_paused_by_reader) = (false, false);
             self.plays_after_action = false;
         }

@@ -5,7 +5,7 @@ use super::{RunPage, first_screen};
 use crate::actions::course_place;
 use crate::actions::scenario_request::{OpeningStatus, ScenarioRequest};
 use crate::actions::user_actions::{Dialog, LowerView, Selection, UserAction};
-use crate::base::lab::{Command, NodeId, Scenario, Session, Tempo};
+use crate::base::lab::{Command, NodeId, Scenario, Tempo};
 use crate::base::words::join_sentences;
 use crate::browser::page_url::ViewOptions;
 use crate::dialog::dialogs;
@@ -16,20 +16,23 @@ use crate::opening::warnings::{cannot_open, failed_check_text};
 use crate::pages::open_from_address::{leave_page, note_sender, open_session};
 use crate::pages::page::{CommonState, Page};
 use crate::script_editor::script_editor;
+use crate::state::lab_handle::OpenRun;
 use crate::tour::tour;
 use faultline_lab::captions::ReaderState::Changed;
+use faultline_lab::describe;
 use faultline_wasm::host_message::{HostRequest, MessageToHost};
 
 impl Page for RunPage {
     const SHOWS_SWARMS: bool = false;
 
     fn is_changed(&self) -> bool {
-        self.lab.has_earlier_run() || self.lab.read(|it| it.can_undo() || it.can_redo())
+        self.lab.has_earlier_run()
+            || self.lab.read(|it| it.timeline().can_undo() || it.timeline().can_redo())
     }
 
     fn is_received(&self) -> bool {
         // With the reader's own actions in it, the run must count as work after a reload too.
-        self.lab.read(faultline_lab::received::is_received) && !self.is_changed()
+        self.lab.is_received() && !self.is_changed()
     }
 
     fn common(&mut self) -> &mut CommonState {
@@ -41,19 +44,19 @@ impl Page for RunPage {
     }
 
     fn replace(&mut self, scenario: Result<Scenario, String>, view_options: &ViewOptions) -> bool {
-        let session = scenario.and_then(|scenario| open_session(scenario, view_options));
-        match session {
-            Ok(session) if view_options.is_figure() => {
-                self.show_session(session);
+        let run = scenario.and_then(|scenario| open_session(scenario, view_options));
+        match run {
+            Ok(run) if view_options.is_figure() => {
+                self.show_session(run);
                 self.common.banner = self.start_figure(view_options).err();
                 true
             }
-            Ok(session) => {
-                self.show_session(session);
+            Ok(run) => {
+                self.show_session(run);
                 // A story still goes to its first step.
                 let waits = std::mem::take(&mut self.awaits_presenter)
                     || view_options.reduced_motion && view_options.autoplay != Some(true);
-                let command = self.lab.read(Session::opening_command);
+                let command = self.lab.read(|session| session.story().opening_command());
                 if let Some(command) = command.filter(|it| !(waits && matches!(it, Command::Play)))
                 {
                     self.command(command);
@@ -70,7 +73,11 @@ impl Page for RunPage {
     fn opened(&mut self, request: &ScenarioRequest, view_options: &ViewOptions) {
         if !(first_screen::GOES_TO_PLAYGROUND.take() && self.screen == Screen::First) {
             note_sender(&self.lab, request);
-        } else if self.replaced.as_ref().is_some_and(|lab| lab.read(Session::playing)) {
+        } else if self
+            .replaced
+            .as_ref()
+            .is_some_and(|lab| lab.read(|session| session.playback().playing()))
+        {
             // The reader's next action would otherwise have no consequences.
             self.command(Command::Play);
         }
@@ -87,9 +94,9 @@ impl Page for RunPage {
     }
 
     fn show_dialog(&mut self, dialog: Option<Dialog>) {
-        let playing = self.lab.read(Session::playing_command);
+        let playing = self.lab.read(|session| session.story().playing_command());
         if let Some(command) = self.common.dialog.set(dialog, playing) {
-            self.go_on(command, self.lab.read(Session::plays_through));
+            self.go_on(command, self.lab.read(|session| session.story().plays_through()));
         }
     }
 
@@ -131,9 +138,9 @@ impl RunPage {
         }
     }
 
-    fn show_session(&mut self, session: Session) {
-        let tempo = self.lab.read(Session::tempo);
-        self.replaced = Some(self.lab.replace(session));
+    fn show_session(&mut self, run: OpenRun) {
+        let tempo = self.lab.read(|session| session.playback().tempo());
+        self.replaced = Some(self.lab.replace(run));
         // A tour is many runs, and its reader chooses the speed once.
         if self.tour().is_some() && matches!(tempo, Tempo::Scaled(_)) {
             self.command(Command::Tempo(tempo));
@@ -160,15 +167,17 @@ impl RunPage {
 
     /// Plays the run with other settings up to the same time, and keeps it as it was.
     pub(super) fn play_instead(&mut self, scenario: Scenario, view_options: &ViewOptions) {
-        let (playing, tempo) =
-            self.lab.read(|session| (session.playing_command(), session.tempo()));
+        let (playing, tempo) = self
+            .lab
+            .read(|session| (session.story().playing_command(), session.playback().tempo()));
         match open_session(scenario, view_options) {
-            Ok(session) => {
-                self.lab.play_instead(session);
+            Ok(run) => {
+                self.lab.play_instead(run);
                 self.command(Command::Tempo(tempo));
                 let selection = self.inspected;
                 self.reset_for_scenario();
-                let nodes = self.lab.read(|session| session.scene().nodes.len());
+                let nodes =
+                    self.lab.read(|session| describe::scene(session.timeline()).nodes.len());
                 let exists = |node: NodeId| node.index() < nodes;
                 self.inspected = selection.filter(|selection| match selection {
                     Selection::Node(node) => exists(*node),
@@ -194,7 +203,7 @@ impl RunPage {
 
     /// Shows the view below the graph without which the story cannot be understood.
     pub(super) fn open_view_of_story(&self) {
-        let view = self.lab.read(Session::opens_view).map(LowerView::from);
+        let view = self.lab.read(|session| session.story().opens_view()).map(LowerView::from);
         if view.is_some() {
             self.common.send.emit(UserAction::ShowView(view));
         }

@@ -2,7 +2,6 @@
 
 use super::{Msg, RunPage, screen::Screen};
 use crate::actions::user_actions::{Dialog, UserAction};
-use crate::base::lab::Session;
 use crate::base::words;
 use crate::browser::page_url;
 use crate::dialog::dialogs;
@@ -10,6 +9,7 @@ use crate::dialog::run_overlays::OverlayProps;
 use crate::opening::banners::{loading_banner, not_loaded_banner};
 use crate::pages::page::Page;
 use crate::widgets::shared_widgets::banner;
+use faultline_lab::describe;
 use yew::prelude::*;
 
 /// What the user sees while a part of the program is not loaded yet.
@@ -27,7 +27,7 @@ pub(crate) enum ChunkStatus {
 impl RunPage {
     /// The latest event.
     pub(super) fn view_sentence(&self, send: &Callback<UserAction>) -> Html {
-        let sentence = self.lab.read(Session::status_line);
+        let sentence = self.lab.read_displayed(describe::status_line);
         // What a user or a client does has no cause.
         let event = sentence.as_ref().filter(|row| row.cause.is_some()).map(|row| row.event);
         let text = sentence.map(|row| row.text).unwrap_or_default();

@@ -2,7 +2,7 @@
 
 use super::{Msg, RunPage, screen::Screen};
 use crate::actions::allowed::Offer;
-use crate::base::lab::{NodeId, Session};
+use crate::base::lab::NodeId;
 use crate::concepts;
 use crate::pages::left_runs;
 use crate::playground::{self, Extent, PlaygroundChunk};
@@ -34,7 +34,10 @@ impl RunPage {
             Screen::First | Screen::Script(_) => false,
             Screen::Tour(_) if self.lab.is_what_if() || self.lab.shows_changed_run() => true,
             // Its callouts would cover what the reader is about to act on.
-            Screen::Tour(_) => self.lab.read(Session::task).is_some_and(|task| task.has_missed()),
+            Screen::Tour(_) => self
+                .lab
+                .read(|session| session.story().task())
+                .is_some_and(|task| task.has_missed()),
             _ => true,
         });
         self.own_run.extent = extent.filter(|_| self.own_run.failed_for != run);
@@ -81,7 +84,8 @@ impl RunPage {
     /// What the protocol adds to the menu of a node, in the playground and in an example.
     pub(super) fn node_offers(&self) -> Option<Callback<NodeId, Vec<Offer>>> {
         let (chunk, lab) = (playground::loaded(&self.lab)?, self.lab.clone());
-        let is_free = self.own_run.is_example && !lab.read(Session::sets_exercise);
+        let is_free =
+            self.own_run.is_example && !lab.read(|session| session.story().sets_exercise());
         let offers = move |node| (chunk.node_offers)(&lab, node);
         (is_free || self.own_run.extent == Some(Extent::Whole)).then(|| offers.into())
     }
@@ -93,7 +97,7 @@ impl RunPage {
         if extent == Extent::Sentences && lab.has_story() {
             return Html::default();
         }
-        let subject = || left_runs::subject(lab.read(Session::protocol));
+        let subject = || left_runs::subject(lab.read(|session| session.timeline().protocol()));
         let carried_from = self.carried_as.is_some().then(subject);
         let report = self.view_change(false).unwrap_or_default();
         (chunk.view)(&playground::Props { lab, report, extent, options, carried_from, send })

@@ -6,7 +6,7 @@ use crate::actions::course_place;
 use crate::actions::focus_keeper::OPEN_QUESTION;
 use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, Session, TaskState};
+use crate::base::lab::{Command, TaskState};
 use crate::base::words;
 use crate::browser::full_screen::{is_full_screen, toggle_full_screen};
 use crate::browser::page_url::ViewOptions;
@@ -90,10 +90,10 @@ impl RunPage {
 
     /// Pauses the run when its slide is left, and lets it go on when the slide is back.
     pub(super) fn follow_slide(&mut self, is_shown: bool) {
-        let playing = self.lab.read(Session::playing_command);
+        let playing = self.lab.read(|session| session.story().playing_command());
         if let Some(command) = self.common.follow_slide(is_shown, playing) {
             let plays_on = matches!(command, Command::Play);
-            self.go_on(command, self.lab.read(Session::plays_through));
+            self.go_on(command, self.lab.read(|session| session.story().plays_through()));
             if plays_on {
                 // The reader sees the caption only now.
                 self.lab.rest_at_step();
@@ -107,7 +107,9 @@ impl RunPage {
             gloo::utils::document().set_title(&words::plain("page-brand"));
         } else if !self.screen.is_place() && !self.screen.is_ask() && course_place::open().is_none()
         {
-            self.lab.read(|session| tab_title::name_run(session.protocol(), session.title()));
+            self.lab.read(|session| {
+                tab_title::name_run(session.timeline().protocol(), session.timeline().title())
+            });
         }
     }
 }

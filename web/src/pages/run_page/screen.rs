@@ -130,7 +130,7 @@ impl RunPage {
 
     /// The layout. An editor is presented as it is, and never becomes a figure.
     pub(super) fn layout(&self, options: &ViewOptions) -> Layout {
-        let is_diagram = self.lab.read(|it| it.is_diagram() && !it.has_story());
+        let is_diagram = self.lab.read(|it| it.timeline().is_diagram() && !it.story().is_told());
         let is_figure = || {
             let has_editor = is_diagram || self.lab.has_program() && !options.is_figure();
             figure::figure_view::loaded().is_some() && figure::is_wanted(options) && !has_editor

@@ -6,6 +6,7 @@ use crate::base::lab::{Command, NodeId};
 use crate::browser::full_screen::{is_full_screen, toggle_full_screen};
 use crate::browser::page_url::ViewOptions;
 use crate::pages::page_turn::pass_to_host;
+use faultline_lab::describe;
 
 impl RunPage {
     /// The subject of the open menu, or else what a panel is showing.
@@ -19,7 +20,9 @@ impl RunPage {
 
     pub(super) fn select(&mut self, selection: Option<Selection>) {
         let in_flight = match selection {
-            Some(Selection::Sent(event)) => self.lab.read(|session| session.in_flight_from(event)),
+            Some(Selection::Sent(event)) => {
+                self.lab.read(|session| describe::in_flight_from(session.timeline(), event))
+            }
             _ => None,
         };
         self.menu = in_flight.map(Selection::Message).or(selection);
@@ -88,7 +91,9 @@ impl RunPage {
     pub(super) fn deselect_arrived_message(&mut self) {
         for selection in [&mut self.menu, &mut self.inspected] {
             if let Some(Selection::Message(name)) = *selection
-                && self.lab.read(|session| session.sending_of(&name).is_none())
+                && self
+                    .lab
+                    .read(|session| describe::sending_of(session.timeline(), &name).is_none())
             {
                 *selection = None;
             }

@@ -5,7 +5,7 @@ use super::screen::Screen;
 use crate::actions::course_place;
 use crate::actions::scenario_request::{OpeningStatus, Route, ScenarioRequest};
 use crate::actions::user_actions::{Dialog, UserAction};
-use crate::base::lab::{Command, Session};
+use crate::base::lab::Command;
 use crate::base::words;
 use crate::browser::page_url::ViewOptions;
 use crate::opening::link_writing::link_writer;
@@ -31,13 +31,13 @@ impl RunPage {
     pub(super) fn protocol_of_tabs(&self) -> &'static str {
         match self.screen.behind_question() {
             Some(Screen::Tour(place)) => place.protocol,
-            _ => self.lab.read(Session::protocol),
+            _ => self.lab.read(|session| session.timeline().protocol()),
         }
     }
 
     /// The title by which the reader knows the run.
     pub(super) fn title(&self) -> String {
-        let own = self.lab.read(|session| session.title().to_owned());
+        let own = self.lab.read(|session| session.timeline().title().to_owned());
         match self.screen.behind_question() {
             Some(Screen::Tour(place)) => {
                 let tour = LISTINGS.iter().find(|tour| tour.id == place.id);
@@ -95,7 +95,7 @@ impl RunPage {
 
     /// Whether a tour shows a protocol that is not its subject, and the reader has left it at that.
     fn is_borrowed_run(&self) -> bool {
-        let protocol = self.lab.read(Session::protocol);
+        let protocol = self.lab.read(|session| session.timeline().protocol());
         self.tour().is_some_and(|(tour, place)| (tour.borrows)(place, protocol))
             && !self.lab.is_what_if()
     }

@@ -4,7 +4,6 @@ use super::RunPage;
 use super::first_screen::view_tours;
 use super::screen::Layout;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::Session;
 use crate::base::words;
 use crate::browser::live_region::{Announcement, LiveRegion};
 use crate::browser::page_url::ViewOptions;
@@ -17,6 +16,7 @@ use crate::widgets::header::Header;
 use crate::widgets::playback_controls::PlaybackControls;
 use crate::widgets::shared_widgets::start_button;
 use faultline_lab::captions::{self, ReaderState};
+use faultline_lab::describe;
 use std::mem::take;
 use yew::prelude::*;
 
@@ -58,7 +58,8 @@ impl RunPage {
     }
 
     fn view_header(&self, layout: Layout, has_playground: bool, options: &ViewOptions) -> Html {
-        let mut run = self.lab.read(|it| (it.protocol(), it.title().to_owned()));
+        let mut run =
+            self.lab.read(|it| (it.timeline().protocol(), it.timeline().title().to_owned()));
         let tab = has_playground.then(|| self.tab());
         match layout {
             Layout::Figure => return Html::default(),
@@ -81,7 +82,7 @@ impl RunPage {
         let (lab, send) = (&self.lab, &self.common.send);
         let Some(telling) = lab.telling() else { return Html::default() };
         let story = Story {
-            title: &lab.read(|session| session.title().to_owned()),
+            title: &lab.read(|session| session.timeline().title().to_owned()),
             telling,
             explanation: self.view_outcome(),
             names: lab.names(),
@@ -97,8 +98,10 @@ impl RunPage {
     /// The stage with what is around it. It is the same child in all layouts, so it is kept.
     fn view_run(&self, layout: Layout, story: Html, options: &ViewOptions) -> Html {
         let (lab, view_version, send) = (&self.lab, self.view_version, &self.common.send);
-        let (playing, editable) =
-            (lab.read(Session::playing), options.has_tools() && layout != Layout::Tour);
+        let (playing, editable) = (
+            lab.read(|session| session.playback().playing()),
+            options.has_tools() && layout != Layout::Tour,
+        );
         let in_text = self.screen.is_place();
         let (column, controls) = match layout {
             Layout::First => (Some(self.view_first_screen(playing)), Some(view_tours())),
@@ -160,7 +163,7 @@ impl RunPage {
 
     /// The text for screen readers: milestones while playing, every event while stepping.
     fn announcement(&self, playing: bool) -> Option<Announcement> {
-        let row = self.lab.read(Session::sentence)?;
+        let row = self.lab.read(describe::sentence)?;
         // Events of different runs can have the same number.
         let number = u64::from(self.view_version.epoch) << 32 | u64::from(row.event);
         // The playground announces its own sentences.

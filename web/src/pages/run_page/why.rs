@@ -2,8 +2,9 @@
 
 use super::RunPage;
 use crate::actions::user_actions::Selection;
-use crate::base::lab::{Command, Session};
+use crate::base::lab::Command;
 use crate::why::{Props, Question, why_panel};
+use faultline_lab::describe;
 use yew::prelude::*;
 
 impl RunPage {
@@ -11,17 +12,17 @@ impl RunPage {
     pub(super) fn ask_why(&mut self, event: Option<u32>) {
         let event = event.or_else(|| {
             self.lab.read(|session| match self.selection()? {
-                Selection::Node(node) => session.last_event_at(node),
+                Selection::Node(node) => describe::last_event_at(session.timeline(), node),
                 other => other.sending(session),
             })
         });
         self.menu = None;
         // The panel follows the run, and would leave the event at once.
-        if event.is_some() && self.lab.read(Session::playing) {
+        if event.is_some() && self.lab.read(|session| session.playback().playing()) {
             self.command(Command::Pause);
         }
         self.common.column.fold();
-        let asked_at = self.lab.read(Session::event_count);
+        let asked_at = self.lab.read(|session| session.timeline().event_count());
         self.why = Some(Question { event, asked_at, card: None });
     }
 

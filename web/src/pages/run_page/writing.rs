@@ -5,7 +5,7 @@ use super::screen::Screen;
 use super::{Msg, RunPage};
 use crate::actions::course_place;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, Session};
+use crate::base::lab::Command;
 use crate::browser::page_url::ViewOptions;
 use crate::browser::run_chunks::load_protocol;
 use crate::opening::scenario_loading::SLOW_MS;
@@ -41,7 +41,7 @@ impl RunPage {
         let timer = Timeout::new(SLOW_MS, move || slow.emit(()));
         spawn_local(async move {
             let is_loaded = script_editor::script_editor::load().await
-                && load_protocol(lab.read(Session::protocol)).await;
+                && load_protocol(lab.read(|session| session.timeline().protocol())).await;
             drop(timer);
             link.send_message(Msg::PartLoaded);
             link.send_message(match script_editor::script_editor::loaded() {
@@ -78,6 +78,6 @@ impl RunPage {
         {
             return None;
         }
-        self.lab.read(|session| session.opened_scenario().script().map(Into::into))
+        self.lab.read(|session| session.timeline().opened_scenario().script().map(Into::into))
     }
 }

@@ -62,7 +62,7 @@ pub(crate) fn replay(run: &Session, row: &SettingRow, value: u64, changed: Scena
         side_effects,
         effect: Effect::Replay(Box::new([shown_run(run), changed])),
         setting: Some((row.setting, row.value)),
-        seen: run.end().time,
+        seen: run.timeline().end().time,
         may_predict: may_predict(run),
     }))
 }
@@ -77,7 +77,7 @@ pub(crate) fn replay_as(run: &Session, headline: String, changed: Scenario) -> U
     UserAction::Change(Rc::new(SettingChange {
         headline,
         side_effects: Vec::new(),
-        seen: run.end().time.max(changed.open_us.unwrap_or_default()),
+        seen: run.timeline().end().time.max(changed.open_us.unwrap_or_default()),
         effect: Effect::Replay(Box::new([shown_run(run), changed])),
         setting: None,
         may_predict: may_predict(run),

@@ -4,7 +4,6 @@ use super::report::Report;
 use crate::actions::course_place;
 use crate::actions::setting_change::{Effect, SettingChange};
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::Session;
 use crate::browser::clock::now_ms;
 use crate::state::lab_handle::LabHandle;
 use faultline_lab::Error;
@@ -96,7 +95,7 @@ impl Component for MeasuredChange {
 impl MeasuredChange {
     fn work(&mut self, props: &Props) -> Result<Option<Differences>, Error> {
         // The run on the stage comes first, and may not have the inputs yet.
-        if props.lab.read(Session::pending) {
+        if props.lab.read(|session| session.timeline().pending()) {
             return Ok(None);
         }
         let end_ms = now_ms() + SLICE_MS;

@@ -12,6 +12,7 @@ use crate::diagram::geometry::{Point, distance_to_rect};
 use crate::diagram::hit_test::{distance, mark_at};
 use crate::diagram::svg_element::toggle;
 use crate::stage::Props;
+use faultline_lab::describe;
 use faultline_lab::picture::{Shape, Subject};
 use web_sys::PointerEvent;
 
@@ -103,7 +104,9 @@ impl Handling {
     pub(super) fn catch_awaited(&mut self, props: &HandlingProps) {
         let stage = &props.stage;
         let Some(node) = self.aim.awaited.filter(|_| stage.menu.is_none()) else { return };
-        let (scene, playing) = stage.lab.read(|session| (session.scene(), session.playing()));
+        let (scene, playing) = stage
+            .lab
+            .read(|session| (describe::scene(session.timeline()), session.playback().playing()));
         let glides = playing && !page_url::view_options().reduced_motion;
         let caught = scene.messages.iter().find(|message| {
             let is_ready = match message.fate {
@@ -145,8 +148,9 @@ impl HandlingProps {
             return None;
         }
         let (point, mut reach) = (viewport.in_picture(place), NEAR_PX / viewport.scale());
-        let is_moving =
-            |session: &Session, id| session.playing() && session.sending_of(&id).is_some();
+        let is_moving = |session: &Session, id| {
+            session.playback().playing() && describe::sending_of(session.timeline(), &id).is_some()
+        };
         stage.lab.with_painter(|painter| {
             let mut nearest = None;
             for mark in &painter.picture.marks {

@@ -22,10 +22,13 @@ pub(super) fn of(stage: &Props, number: usize) -> Option<Offers> {
     let mut offers = Offers { title: title(stage, centre), rows, ..Offers::default() };
     // A task counts its moves node by node.
     if stage.allowed.permits.is_none() {
-        let is_down =
-            |node: &&NodeId| stage.lab.read(|it| it.simulated_condition(**node)) == Condition::Down;
-        let nodes =
-            centre.nodes.iter().filter(|node| !stage.lab.read(|it| it.is_bystander(**node)));
+        let is_down = |node: &&NodeId| {
+            stage.lab.read(|it| it.timeline().simulated_condition(**node)) == Condition::Down
+        };
+        let nodes = centre
+            .nodes
+            .iter()
+            .filter(|node| !stage.lab.read(|it| it.timeline().is_bystander(**node)));
         let (down, up): (Vec<NodeId>, Vec<NodeId>) = nodes.partition(is_down);
         let crashes = up.into_iter().map(|node| Input::Crash { node }).collect();
         let restarts = down.into_iter().map(|node| Input::Restart { node }).collect();

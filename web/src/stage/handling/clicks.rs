@@ -6,10 +6,11 @@ use super::gestures::Hit;
 use super::{Handling, HandlingProps, closest, inboxes, lit_names, offers};
 use crate::actions::allowed::{Inspection, Offer};
 use crate::actions::user_actions::{Selection, Tool, UserAction};
-use crate::base::lab::{Command, Condition, Input, NodeId, Session};
+use crate::base::lab::{Command, Condition, Input, NodeId};
 use crate::base::words;
 use crate::concepts;
 use crate::stage::Props;
+use faultline_lab::describe;
 use faultline_lab::picture::Subject;
 use faultline_lab::picture::partition::heal_buttons;
 use wasm_bindgen::JsCast;
@@ -98,19 +99,27 @@ pub(super) fn subject_of(stage: &Props, Hit { mark, sent_by }: Hit) -> Option<Se
     // Where a story waits for a move, a click on a past message is meant for its link.
     let reads = can_inspect(stage) && !stage.allowed.is_invited && stage.allowed.awaited.is_empty();
     if let (Some(event), true) = (sent_by, reads) {
-        let in_flight = stage.lab.read(|session| session.in_flight_from(event));
+        let in_flight =
+            stage.lab.read(|session| describe::in_flight_from(session.timeline(), event));
         return Some(in_flight.map_or(Selection::Sent(event), Selection::Message));
     }
     Some(match mark {
         Subject::Client(id) if can_inspect(stage) => Selection::Client(id),
         Subject::Node(node) | Subject::InFigure(node) => Selection::Node(node),
-        Subject::Message(id) if stage.lab.read(|session| session.sending_of(&id)).is_some() => {
+        Subject::Message(id)
+            if stage
+                .lab
+                .read(|session| describe::sending_of(session.timeline(), &id))
+                .is_some() =>
+        {
             Selection::Message(id)
         }
-        Subject::Message(id) => match stage.lab.read(|session| session.past_sending(&id)) {
-            Some(event) if reads => Selection::Sent(event),
-            _ => link(id.from, id.to),
-        },
+        Subject::Message(id) => {
+            match stage.lab.read(|session| describe::past_sending(session.timeline(), &id)) {
+                Some(event) if reads => Selection::Sent(event),
+                _ => link(id.from, id.to),
+            }
+        }
         Subject::Link(from, to) => link(from, to),
         Subject::Centre(number) => Selection::Centre(number),
         _ => return None,
@@ -167,7 +176,8 @@ fn on_subject(stage: &Props, subject: Selection, is_by_key: bool) -> Vec<UserAct
         return menu;
     }
     let mut choices = Vec::from_iter(offers.usual.into_iter().chain(offers.others));
-    let is_of_script = stage.lab.read(|session| session.opened_scenario().script().is_some());
+    let is_of_script =
+        stage.lab.read(|session| session.timeline().opened_scenario().script().is_some());
     // A pointer can draw a partition, so its click on a node means the task's other action.
     if is_of_script && !is_by_key && matches!(subject, Selection::Node(_)) {
         if !choices.iter().all(offers::changes_sides) {
@@ -187,7 +197,9 @@ fn on_subject(stage: &Props, subject: Selection, is_by_key: bool) -> Vec<UserAct
 }
 
 fn with_tool(stage: &Props, tool: Tool, node: NodeId) -> Vec<UserAction> {
-    let condition = stage.lab.read(|it| Some(it.scene().nodes.get(node.index())?.condition));
+    let condition = stage
+        .lab
+        .read(|it| Some(describe::scene(it.timeline()).nodes.get(node.index())?.condition));
     let input = match tool {
         Tool::Crash if condition == Some(Condition::Down) => Input::Restart { node },
         Tool::Crash => Input::Crash { node },
@@ -215,7 +227,8 @@ fn elsewhere(stage: &Props, mark: Option<Subject>) -> UserAction {
         }
         Some(Subject::Partition) => stage.allowed.refusal(),
         Some(Subject::Violation) => {
-            let properties = stage.lab.read(Session::properties).into_iter();
+            let properties =
+                stage.lab.read(|session| describe::properties(session.timeline())).into_iter();
             UserAction::Explain(properties.filter_map(|it| Some(it.broken?.event)).max())
         }
         _ => UserAction::Select(None),

@@ -4,7 +4,7 @@
 use super::{Handling, HandlingProps, centre_card, closest, lit_names, sides, strokes};
 use crate::actions::allowed::Inspection;
 use crate::actions::user_actions::{Selection, Tool, UserAction};
-use crate::base::lab::{NodeId, Session, Time};
+use crate::base::lab::{NodeId, Time};
 use crate::base::words;
 use crate::diagram::geometry::{Point, Rect, distance_to_rect};
 use crate::diagram::hit_test::{centre_areas, extent, mark_at};
@@ -152,7 +152,7 @@ impl Handling {
         let cuts = has_cut_tool || draws && viewport.zoom <= 1.0 && node.is_none();
         let purpose = match node.and_then(|node| Some((node, props.outline(node)?))) {
             None if !has_cut_tool && props.drag_scrolls() => {
-                Purpose::Scroll(props.stage.lab.read(Session::moment).time)
+                Purpose::Scroll(props.stage.lab.read(|session| session.timeline().moment()).time)
             }
             _ if cuts && props.can_cut() => Purpose::Stroke(vec![viewport.in_picture(place)]),
             Some((node, outline)) => Purpose::Drag(Drag {
@@ -370,7 +370,7 @@ impl HandlingProps {
         let thousandths = |share: f32| (share.clamp(0.0, 1.0) * 1_000.0 + 0.5) as u16;
         let place = [centre.x / size.x, centre.y / size.y].map(thousandths);
         let (lab, outline) = (&self.stage.lab, self.outline(node));
-        let before = lab.read(|session| session.node_place(node));
+        let before = lab.read(|session| session.timeline().node_place(node));
         lab.place_node(node, Some(place));
         lab.draw();
         // In lanes or on a ring a node has no other place, and the link need not keep one.

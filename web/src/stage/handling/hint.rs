@@ -33,7 +33,7 @@ impl Handling {
     /// that tool is active.
     pub(super) fn pick(&mut self, props: &HandlingProps, node: NodeId) -> bool {
         let is_active = props.stage.tool == Some(Tool::Cut);
-        if is_active && !props.stage.lab.read(|session| session.is_bystander(node)) {
+        if is_active && !props.stage.lab.read(|session| session.timeline().is_bystander(node)) {
             match self.picked.binary_search(&node) {
                 Ok(index) => _ = self.picked.remove(index),
                 Err(index) => self.picked.insert(index, node),

@@ -118,7 +118,9 @@ impl Component for Inboxes {
         let drops = messages().map(|message| message.drop.clone()).collect();
         let unlisted = |inbox: &&Inbox| is_busy(inbox) && !self.columns.contains(&inbox.node);
         let about = match self.inboxes.iter().filter(unlisted).count() {
-            0 if lab.read(Session::is_step_by_step) => words::plain("page-inboxes-about"),
+            0 if lab.read(|session| session.timeline().is_step_by_step()) => {
+                words::plain("page-inboxes-about")
+            }
             0 => words::plain("page-inboxes-held"),
             count => words::say("page-inboxes-more", &[("count", count.into())]),
         };
@@ -293,18 +295,18 @@ fn is_busy(inbox: &Inbox) -> bool {
 
 /// Whether a story holds the messages and delivers them itself. Then its picture needs the space.
 fn is_story_delivering(session: &Session) -> bool {
-    let is_told = session.story().is_some_and(|it| !matches!(it.state, StoryPhase::Left(_)));
+    let is_told = session.story().view().is_some_and(|it| !matches!(it.state, StoryPhase::Left(_)));
     // A figure shows no more than its author wrote, also while it plays without a reader.
     let is_delivering = match captions::are_shown_alone(session) {
-        true => is_told || session.plays_through(),
-        false => is_told && !session.is_step_by_step(),
+        true => is_told || session.story().plays_through(),
+        false => is_told && !session.timeline().is_step_by_step(),
     };
-    is_delivering && session.task().is_none()
+    is_delivering && session.story().task().is_none()
 }
 
 /// The input that delivers a message that waits in step-by-step mode.
 pub(super) fn delivery(session: &Session, id: MessageId) -> Option<Input> {
-    if !session.is_step_by_step() {
+    if !session.timeline().is_step_by_step() {
         return None;
     }
     let mut messages = playground::inboxes_of(session).into_iter().flat_map(|inbox| inbox.messages);

@@ -3,12 +3,12 @@
 use super::offers;
 use crate::actions::allowed::{Inspection, Offer};
 use crate::actions::user_actions::{Dialog, Panel, Selection, UserAction};
-use crate::base::lab::{Input, NodeId, Session};
+use crate::base::lab::{Input, NodeId};
 use crate::base::words;
 use crate::stage::Props;
 use crate::widgets::icons::Icon;
-use faultline_lab::damage_form;
 use faultline_lab::playground::KnobOffer;
+use faultline_lab::{damage_form, describe};
 
 /// How many actions come before *More*.
 const ACTIONS_MAX: usize = 3;
@@ -56,7 +56,7 @@ fn with_knobs(stage: &Props, mut usual: Vec<Offer>, knobs: &[KnobOffer]) -> Vec<
     let is_free = allowed.permits.is_none()
         && allowed.awaited.is_empty()
         && (allowed.inspection >= Inspection::State || stage.node_offers.is_some());
-    if knobs.is_empty() || !is_free || stage.lab.read(Session::task).is_some() {
+    if knobs.is_empty() || !is_free || stage.lab.read(|session| session.story().task()).is_some() {
         return usual.into_iter().map(item_of).collect();
     }
     let request = usual.iter().position(|offer| matches!(offer.input, Input::Request { .. }));
@@ -128,20 +128,29 @@ fn further_items(stage: &Props, subject: Selection, event: Option<u32>) -> Vec<I
 fn neighbours(stage: &Props, subject: Selection) -> Vec<(&'static str, Selection)> {
     let ends = offers::ends_of(&stage.lab, subject);
     let found = stage.lab.read(|session| {
-        let now = session.event_count();
-        let before = |node, end: u32| session.sending_to(node, (0..end).rev()).map(Selection::Sent);
+        let now = session.timeline().event_count();
+        let before = |node, end: u32| {
+            describe::sending_to(session.timeline(), node, (0..end).rev()).map(Selection::Sent)
+        };
         match (subject, subject.sending(session).zip(ends)) {
             (_, Some((event, [_, to]))) => vec![
                 ("page-card-previous", before(to, event)),
-                ("page-actions-next", session.sending_to(to, event + 1..now).map(Selection::Sent)),
+                (
+                    "page-actions-next",
+                    describe::sending_to(session.timeline(), to, event + 1..now)
+                        .map(Selection::Sent),
+                ),
             ],
             (Selection::Node(node), _) => {
-                let client = session.clients().into_iter().find(|client| client.node == node);
+                let client = describe::clients(session.timeline())
+                    .into_iter()
+                    .find(|client| client.node == node);
                 let client = client.map(|client| Selection::Client(client.id));
                 vec![("page-card-latest", before(node, now)), ("page-card-client", client)]
             }
             (Selection::Client(id), _) => {
-                let others = session.clients().into_iter().map(|client| client.id);
+                let others =
+                    describe::clients(session.timeline()).into_iter().map(|client| client.id);
                 let next = others.filter(|it| *it != id).min_by_key(|it| (*it < id, *it));
                 vec![("page-card-next-client", next.map(Selection::Client))]
             }

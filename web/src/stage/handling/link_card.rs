@@ -5,10 +5,11 @@ use super::offers::Offers;
 use crate::actions::allowed::Offer;
 use crate::actions::setting_change::SettingChange;
 use crate::actions::user_actions::{Selection, UserAction};
-use crate::base::lab::{Input, NodeId, RECORDING, Session};
+use crate::base::lab::{Input, NodeId, RECORDING};
 use crate::base::words;
 use crate::diagram::link_state::is_linked;
 use crate::stage::Props;
+use faultline_lab::describe;
 use faultline_lab::link_form::{self, MessageScope, Override};
 use yew::prelude::*;
 
@@ -17,7 +18,7 @@ const LISTED_LINKS_MAX: usize = 8;
 
 /// Adds the latency and the loss to what a link offers. A trace has no such settings.
 pub(super) fn with_settings(stage: &Props, [a, b]: [NodeId; 2], mut offers: Offers) -> Offers {
-    if stage.lab.read(|session| session.protocol() == RECORDING) {
+    if stage.lab.read(|session| session.timeline().protocol() == RECORDING) {
         return offers;
     }
     let in_force = |from, to| stage.lab.read(|session| link_form::in_force(session, from, to));
@@ -57,7 +58,10 @@ pub(super) fn with_settings(stage: &Props, [a, b]: [NodeId; 2], mut offers: Offe
 
 /// What opens the card of each link of a node. Keys cannot point at a line, and fingers miss it.
 pub(super) fn links_of(stage: &Props, node: NodeId) -> Vec<Offer> {
-    let (scene, absent) = (stage.lab.read(Session::scene), stage.lab.read(Session::absent_nodes));
+    let (scene, absent) = (
+        stage.lab.read(|session| describe::scene(session.timeline())),
+        stage.lab.read(|session| session.timeline().absent_nodes()),
+    );
     let mut others = Vec::from_iter(scene.nodes.iter().map(|other| other.id));
     others.retain(|it| {
         *it != node && !absent.contains(it) && is_linked(&scene, node.index(), it.index())

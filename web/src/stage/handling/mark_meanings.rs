@@ -5,6 +5,7 @@ use crate::base::node_names::NodeNames;
 use crate::base::words::{self, TextArgument, say};
 use crate::diagram::geometry::{Point, Rect, distance_to_rect};
 use crate::diagram::link_state::{LinkState, link_state};
+use faultline_lab::describe;
 use faultline_lab::picture::{CardPart, Mark, Shape, Subject};
 
 /// What something is called, and what it means.
@@ -15,14 +16,15 @@ const TEXT_REACH: f32 = 5.0;
 
 /// The meaning of a mark at a point of it; `None` if the run does not have it any more.
 pub(super) fn explain(session: &Session, mark: &Mark, point: Point) -> Option<Meaning> {
-    let (scene, names) = (session.scene(), NodeNames::of_run(session));
+    let (scene, names) = (describe::scene(session.timeline()), NodeNames::of_run(session));
     match mark.subject {
         Subject::Node(id) | Subject::InFigure(id) => {
             let node = scene.nodes.get(id.index())?;
             let is_card = matches!(mark.subject, Subject::Node(_));
-            part_at(session.protocol(), node, &names, mark, point).or_else(|| {
+            part_at(session.timeline().protocol(), node, &names, mark, point).or_else(|| {
                 let [role, meaning] = role(node);
-                let (name, is_named) = (names.of(id), names.of(id) != session.short_name(id));
+                let (name, is_named) =
+                    (names.of(id), names.of(id) != session.timeline().short_name(id));
                 let says_more = (is_named || !is_card) && !name.eq_ignore_ascii_case(&role);
                 Some([if says_more { [name, role].join(" · ") } else { role }, meaning])
             })
@@ -36,7 +38,7 @@ pub(super) fn explain(session: &Session, mark: &Mark, point: Point) -> Option<Me
         }),
         Subject::Partition => Some(generic("page-mark-partition", &[])),
         Subject::Violation => {
-            let properties = session.properties().into_iter();
+            let properties = describe::properties(session.timeline()).into_iter();
             let last = properties.max_by_key(|it| it.broken.as_ref().map(|broken| broken.event))?;
             Some([last.name, last.statement])
         }
@@ -129,12 +131,12 @@ fn meaning_of(word: &str) -> String {
 pub(crate) fn all(session: &Session) -> Vec<Meaning> {
     super::add_styles_and_texts();
     let (Scene { nodes, messages, cut_links, sides, .. }, names) =
-        (session.scene(), NodeNames::of_run(session));
+        (describe::scene(session.timeline()), NodeNames::of_run(session));
     let mut found: Vec<Option<Meaning>> = nodes.iter().map(|node| Some(role(node))).collect();
     for node in &nodes {
         found.extend([
             timer(node),
-            badge(session.protocol(), node),
+            badge(session.timeline().protocol(), node),
             votes(node),
             ring(node, &names),
         ]);

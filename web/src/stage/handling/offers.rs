@@ -3,14 +3,14 @@
 use super::{centre_card, link_card, sides};
 use crate::actions::allowed::Offer;
 use crate::actions::user_actions::Selection;
-use crate::base::lab::{Action, Input, MessageId, NodeId, Session};
+use crate::base::lab::{Action, Input, MessageId, NodeId};
 use crate::base::words;
 use crate::diagram::link_state::{LinkState, link_state};
 use crate::stage::Props;
 use crate::state::lab_handle::LabHandle;
-use faultline_lab::ClientId;
 use faultline_lab::moves::message_title;
 use faultline_lab::open_task::narrow_actions;
+use faultline_lab::{ClientId, describe};
 
 /// This delay outlasts most exchanges.
 const LONG_DELAY_US: u64 = 1_000_000;
@@ -67,7 +67,11 @@ pub(super) fn awaited_at(stage: &Props, subject: Selection) -> Option<Input> {
     let is_there = |gesture: &&Input| match (Selection::of(gesture), subject) {
         (Some(Selection::Link(a, b)), _) if subject == Selection::Link(b, a) => true,
         (None, Selection::Link(a, b)) if **gesture == Input::Heal => {
-            link_state(&stage.lab.read(Session::scene), a.index(), b.index()) != LinkState::Open
+            link_state(
+                &stage.lab.read(|session| describe::scene(session.timeline())),
+                a.index(),
+                b.index(),
+            ) != LinkState::Open
         }
         (target, _) => target == Some(subject),
     };
@@ -79,7 +83,10 @@ fn awaited_near(stage: &Props, subject: Selection) -> Vec<Offer> {
     let mut offers = on_messages_at(stage, subject);
     offers.retain(|offer| stage.allowed.awaited.contains(&offer.input));
     let Selection::Node(node) = subject else { return offers };
-    let others = (0..).map(NodeId).take(stage.lab.read(Session::nodes)).filter(|it| *it != node);
+    let others = (0..)
+        .map(NodeId)
+        .take(stage.lab.read(|session| session.timeline().nodes()))
+        .filter(|it| *it != node);
     for other in others {
         if let Some(gesture) = awaited_at(stage, Selection::Link(node, other))
             && offers.iter().all(|offer| offer.input != gesture)
@@ -99,16 +106,23 @@ fn on_messages_at(stage: &Props, subject: Selection) -> Vec<Offer> {
         Selection::Link(a, b) => [(a, b), (b, a)].contains(&(id.from, id.to)),
         _ => false,
     };
-    let mut messages =
-        Vec::from_iter(stage.lab.read(Session::scene).messages.iter().map(|it| it.name));
+    let mut messages = Vec::from_iter(
+        stage
+            .lab
+            .read(|session| describe::scene(session.timeline()))
+            .messages
+            .iter()
+            .map(|it| it.name),
+    );
     messages.sort_by_key(|id| id.from);
     let mut offers = Vec::new();
     for panel in messages
         .into_iter()
         .filter(is_there)
-        .filter_map(|id| stage.lab.read(|it| it.message_panel(&id)))
+        .filter_map(|id| stage.lab.read(|it| describe::message_panel(it.timeline(), &id)))
     {
-        let title = stage.lab.read(|session| message_title(session, &panel));
+        let title =
+            stage.lab.read_displayed(|session, display| message_title(session, display, &panel));
         for Action { label, input } in panel.actions {
             offers.push(Offer::new([&*label, ": ", &title].concat(), input));
         }
@@ -125,10 +139,10 @@ fn from_action(action: Action) -> Offer {
 }
 
 fn of_node(stage: &Props, node: NodeId) -> Option<Offers> {
-    if stage.lab.read(Session::absent_nodes).contains(&node) {
+    if stage.lab.read(|session| session.timeline().absent_nodes()).contains(&node) {
         return None;
     }
-    let mut panel = stage.lab.read(|session| session.node_panel(node))?;
+    let mut panel = stage.lab.read(|session| describe::node_panel(session.timeline(), node))?;
     stage.lab.read(|session| narrow_actions(session, node, &mut panel.actions));
     let mut offers = Offers { title: panel.title, event: panel.last_event, ..Offers::default() };
     let mut is_running = true;
@@ -176,11 +190,14 @@ fn side_changes(stage: &Props, node: NodeId) -> Vec<Offer> {
 
 /// The sender and the receiver, if the subject is a message.
 pub(super) fn ends_of(lab: &LabHandle, subject: Selection) -> Option<[NodeId; 2]> {
-    lab.read(|session| session.ends_of_sending(subject.sending(session)?))
+    lab.read(|session| describe::ends_of_sending(session.timeline(), subject.sending(session)?))
 }
 
 fn of_client(lab: &LabHandle, id: ClientId) -> Option<Offers> {
-    let client = lab.read(Session::clients).into_iter().find(|client| client.id == id)?;
+    let client = lab
+        .read(|session| describe::clients(session.timeline()))
+        .into_iter()
+        .find(|client| client.id == id)?;
     let title = words::plain("page-card-client");
     Some(Offers { title, event: Some(client.request), ..Offers::default() })
 }
@@ -193,7 +210,7 @@ fn of_past_message(lab: &LabHandle, event: u32) -> Option<Offers> {
 }
 
 fn of_message(lab: &LabHandle, id: MessageId) -> Option<Offers> {
-    let panel = lab.read(|session| session.message_panel(&id))?;
+    let panel = lab.read(|session| describe::message_panel(session.timeline(), &id))?;
     let is_usual = |offer: &Offer| !matches!(offer.input, Input::Duplicate { .. });
     let (usual, others) = panel.actions.into_iter().map(from_action).partition(is_usual);
     let mut offers =
@@ -220,7 +237,11 @@ fn of_link(lab: &LabHandle, a: NodeId, b: NodeId) -> Offers {
         let id = if both { "page-link-heal" } else { "page-link-heal-one" };
         Offer::new(label(id, from, to), Input::HealLink { from, to, both })
     };
-    let (usual, others) = match link_state(&lab.read(Session::scene), a.index(), b.index()) {
+    let (usual, others) = match link_state(
+        &lab.read(|session| describe::scene(session.timeline())),
+        a.index(),
+        b.index(),
+    ) {
         LinkState::Open => (cut(a, b, true), vec![cut(a, b, false), cut(b, a, false)]),
         LinkState::Cut => (heal(a, b, true), vec![heal(a, b, false), heal(b, a, false)]),
         LinkState::ForwardOnly | LinkState::BackwardOnly => {

@@ -5,6 +5,7 @@ use crate::base::words;
 use crate::browser::run_chunks::loaded_figures;
 use crate::state::lab_handle::{LabHandle, ViewVersion};
 use faultline_lab::picture::{CardPart, Mark, Point, Shape, Subject};
+use faultline_lab::{DisplayState, describe};
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
@@ -30,7 +31,9 @@ pub(super) fn PictureText(props: &Props) -> Html {
     let (lab, write) = (props.lab.clone(), written.setter());
     use_effect_with(props.shown, move |&shown| {
         let timer = match shown {
-            Some(_) => Some(Timeout::new(REST_MS, move || write.set((shown, lab.read(view))))),
+            Some(_) => {
+                Some(Timeout::new(REST_MS, move || write.set((shown, lab.read_displayed(view)))))
+            }
             None => {
                 write.set((None, Html::default()));
                 None
@@ -46,8 +49,8 @@ pub(super) fn PictureText(props: &Props) -> Html {
     }
 }
 
-fn view(session: &Session) -> Html {
-    let picture = session.picture_with(loaded_figures(), SIZE);
+fn view(session: &Session, display: &DisplayState) -> Html {
+    let picture = describe::picture_with(session, display, loaded_figures(), SIZE);
     let mut nodes = 0;
     // The other nodes have their buttons, which say enough.
     let is_listed = |mark: &&Mark| {
@@ -56,12 +59,12 @@ fn view(session: &Session) -> Html {
         !is_node || nodes <= ROWS_MAX
     };
     let lines: Vec<String> = picture.marks.iter().filter(is_listed).filter_map(line).collect();
-    let requests = session.latest_requests(REQUESTS_MAX);
+    let requests = describe::latest_requests(session.timeline(), REQUESTS_MAX);
     html! {
         <>
             { list("page-picture-words", lines) }
             { list("page-clients", requests.into_iter().map(request).collect()) }
-            { table(&session.figure_table(loaded_figures())) }
+            { table(&describe::figure_table(session, display, loaded_figures())) }
         </>
     }
 }

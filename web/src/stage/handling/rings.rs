@@ -4,7 +4,7 @@ use super::gestures::{Drag, Press};
 use super::strokes::{id, ids};
 use super::{Handling, HandlingProps, sides};
 use crate::actions::user_actions::Selection;
-use crate::base::lab::{NodeId, Session};
+use crate::base::lab::NodeId;
 use crate::diagram::geometry::{Point, Rect, distance_to_line};
 use crate::diagram::highlights::{line, ring};
 use crate::diagram::hit_test::{drawn_ways, extent, shapes_of, straight_way, way};
@@ -13,6 +13,7 @@ use crate::diagram::painter::Painter;
 use crate::diagram::stroke_effect::StrokeEffect;
 use crate::diagram::svg_element::Description;
 use crate::stage::Props;
+use faultline_lab::describe;
 use faultline_lab::picture::{Shape, Subject, partition};
 
 /// With more nodes than these, a selected node offers its links only in the inspector.
@@ -115,7 +116,10 @@ fn offered_links(stage: &Props, painter: &Painter) -> Vec<(Subject, Vec<Point>)>
     if !stage.editable || outlines.len() > OFFERED_NODES_MAX || picture.has_lanes {
         return Vec::new();
     }
-    let (scene, drawn) = (stage.lab.read(Session::scene), drawn_ways(picture, outlines));
+    let (scene, drawn) = (
+        stage.lab.read(|session| describe::scene(session.timeline())),
+        drawn_ways(picture, outlines),
+    );
     let is_missing = |other: &NodeId| {
         outlines.get(other.index()).is_some_and(|outline| *outline != Rect::default())
             && is_linked(&scene, node.index(), other.index())

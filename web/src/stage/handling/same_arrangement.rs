@@ -2,7 +2,6 @@
 //! ring might become two rows, so the picture is laid out higher than it is shown.
 
 use super::HandlingProps;
-use crate::browser::run_chunks::loaded_figures;
 use crate::diagram::geometry::{Point, Rect};
 use crate::diagram::painter::outlines;
 
@@ -32,11 +31,7 @@ impl SameArrangement {
         if page.is_none() {
             self.whole = [viewport.size, natural];
         } else if (element.x - viewport.size.x).abs() < 1.0 {
-            let at = |size| {
-                arrangement(&outlines(
-                    &lab.read(|it| it.picture_with(loaded_figures(), size)).marks,
-                ))
-            };
+            let at = |size| arrangement(&outlines(&lab.picture(size).marks));
             let wanted = at(whole);
             let is_same = |size: &Point| {
                 at(*size).iter().zip(&wanted).all(|(now, was)| (*now - *was).length() <= SHIFT_MAX)

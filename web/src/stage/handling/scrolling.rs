@@ -3,7 +3,7 @@
 
 use super::HandlingProps;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, Session, Time};
+use crate::base::lab::{Command, Time};
 use faultline_lab::picture::SEQUENCE_VIEW;
 
 /// A drag across the whole stage passes about this many events, or all of a shorter run.
@@ -14,7 +14,7 @@ impl HandlingProps {
     pub(super) fn drag_scrolls(&self) -> bool {
         let (lab, allowed) = (&self.stage.lab, &self.stage.allowed);
         let asks_for_stroke = allowed.asks_for(&super::strokes::KINDS);
-        lab.read(|session| session.focus() == SEQUENCE_VIEW)
+        lab.read(|session| session.story().focus() == SEQUENCE_VIEW)
             && lab.with_painter(|painter| painter.picture.has_lanes) == Some(true)
             && allowed.can_seek
             && !asks_for_stroke
@@ -23,7 +23,7 @@ impl HandlingProps {
 
     /// Follows a pointer that has moved so many pixels to the right since the run was at `from`.
     pub(super) fn scroll(&self, from: Time, pixels: f32) {
-        let end = self.stage.lab.read(Session::end);
+        let end = self.stage.lab.read(|session| session.timeline().end());
         let share = f64::from(EVENTS_PER_WIDTH) / f64::from(end.events.max(EVENTS_PER_WIDTH));
         let back = f64::from(pixels / self.viewport().size.x) * share * end.time.0 as f64;
         let time = Time((from.0 as f64 - back).max(0.0) as u64).min(end.time);

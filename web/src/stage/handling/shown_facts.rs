@@ -5,7 +5,6 @@
 use super::{Handling, Msg};
 use crate::actions::allowed::Inspection;
 use crate::actions::user_actions::{Selection, UserAction};
-use crate::base::lab::Session;
 use crate::base::words;
 use crate::browser::run_chunks::load_protocol;
 use crate::stage::Props;
@@ -30,7 +29,7 @@ pub(super) struct ShownFacts {
 impl ShownFacts {
     /// Loads the chunk, and that of the protocol, which has its reasons.
     pub(super) fn load(&mut self, ctx: &Context<Handling>) {
-        let protocol = ctx.props().stage.lab.read(Session::protocol);
+        let protocol = ctx.props().stage.lab.read(|session| session.timeline().protocol());
         if std::mem::replace(&mut self.protocol, protocol) != protocol {
             self.is_loaded = None;
             let report = ctx.link().callback(move |it| Msg::FactsLoaded(protocol, it));
@@ -70,7 +69,8 @@ impl ShownFacts {
         }
         (self.card, self.knobs) = (None, Vec::new());
         if let Some((chunk, subject)) = card_facts::loaded().zip(subject) {
-            self.card = lab.read(|session| (chunk.card)(session, subject));
+            self.card =
+                lab.read_displayed(|session, display| (chunk.card)(session, display, subject));
             if let Selection::Node(node) = subject {
                 self.knobs = lab.read(|session| (chunk.knobs_at)(session, node));
             }

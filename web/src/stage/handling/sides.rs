@@ -2,12 +2,13 @@
 
 use crate::actions::allowed::Offer;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, Input, NodeId, Session};
+use crate::base::lab::{Command, Input, NodeId};
 use crate::base::words;
 use crate::diagram::geometry::Point;
 use crate::diagram::painter::Painter;
 use crate::stage::Props;
 use crate::state::lab_handle::LabHandle;
+use faultline_lab::describe;
 use faultline_lab::moves::end_partition;
 use faultline_lab::picture::partition;
 
@@ -16,13 +17,18 @@ const OFFERED_SIDES_MAX: usize = 4;
 
 /// The sides without absent nodes and bystanders. A network that is not partitioned has one.
 pub(super) fn current(lab: &LabHandle) -> Vec<Vec<NodeId>> {
-    let (scene, absent) = (lab.read(Session::scene), lab.read(Session::absent_nodes));
+    let (scene, absent) = (
+        lab.read(|session| describe::scene(session.timeline())),
+        lab.read(|session| session.timeline().absent_nodes()),
+    );
     let mut sides = scene.sides;
     if sides.is_empty() {
         sides.push(scene.nodes.iter().map(|node| node.id).collect());
     }
     for side in &mut sides {
-        side.retain(|node| !absent.contains(node) && !lab.read(|it| it.is_bystander(*node)));
+        side.retain(|node| {
+            !absent.contains(node) && !lab.read(|it| it.timeline().is_bystander(*node))
+        });
     }
     sides.retain(|side| !side.is_empty());
     sides

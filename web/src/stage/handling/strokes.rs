@@ -2,7 +2,7 @@
 
 use super::sides;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Input, NodeId, Session};
+use crate::base::lab::{Input, NodeId};
 use crate::base::node_names::NodeNames;
 use crate::base::words;
 use crate::diagram::geometry::Point;
@@ -11,6 +11,7 @@ use crate::diagram::link_state::{LinkState, is_linked, link_states};
 use crate::diagram::stroke_effect::{self, StrokeEffect};
 use crate::stage::Props;
 use crate::state::lab_handle::LabHandle;
+use faultline_lab::describe;
 
 /// The kinds of input that a stroke makes.
 pub(super) const KINDS: [&str; 2] = ["cut", "cut-link"];
@@ -21,9 +22,9 @@ const NAMED_NODES_MAX: usize = 6;
 
 /// What a stroke through these points of the picture would do.
 pub(super) fn interpret(lab: &LabHandle, stroke: &[Point]) -> StrokeEffect {
-    let scene = lab.read(Session::scene);
+    let scene = lab.read(|session| describe::scene(session.timeline()));
     let state = link_states(&scene);
-    let absent = lab.read(Session::absent_nodes);
+    let absent = lab.read(|session| session.timeline().absent_nodes());
     let is_present = |node: usize| !absent.contains(&id(node));
     let open = |a, b| {
         is_present(a) && is_present(b) && is_linked(&scene, a, b) && state(a, b) == LinkState::Open

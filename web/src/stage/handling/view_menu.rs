@@ -5,7 +5,7 @@ use crate::actions::allowed::Inspection;
 use crate::actions::course_place::offers_solver;
 use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::{LowerView, Panel, UserAction};
-use crate::base::lab::{Session, protocol_title};
+use crate::base::lab::protocol_title;
 use crate::base::words;
 use crate::browser::run_chunks::{figures, sequence_diagram};
 use crate::stage::Props;
@@ -13,7 +13,7 @@ use crate::state::lab_handle::LabHandle;
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::shared_widgets::drop_down;
 use faultline_lab::picture::SEQUENCE_VIEW;
-use faultline_lab::why;
+use faultline_lab::{describe, why};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -23,7 +23,9 @@ const PICTURES_MAX: usize = 4;
 impl Handling {
     pub(super) fn view_menu(&self, ctx: &Context<Self>) -> Html {
         let (lab, send) = (&ctx.props().stage.lab, &ctx.props().stage.send);
-        let (views, shown) = lab.read(|session| (session.focuses(), session.focus().to_owned()));
+        let (views, shown) = lab.read(|session| {
+            (describe::focuses(session.timeline()), session.story().focus().to_owned())
+        });
         let sequence = (SEQUENCE_VIEW, words::plain("page-view-sequence"));
         let name = match views.iter().chain([&sequence]).find(|(id, _)| *id == shown) {
             Some((_, view)) => words::say("page-view-named", &[("view", view.as_str().into())]),
@@ -85,7 +87,7 @@ fn view_others(stage: &Props, pictures: &[(&str, String)]) -> Html {
     };
     let lab = &stage.lab;
     let has_picture = |id: &str| pictures.iter().any(|(own, _)| *own == id);
-    let is_simulated = !lab.read(Session::is_prerecorded);
+    let is_simulated = !lab.read(|session| session.timeline().is_prerecorded());
     let is_of_library = is_simulated && !lab.has_program();
     let compares = is_simulated && stage.editable && offers_solver();
     // Each is left out where a picture, the sequence diagram or *Compare* has the same.
@@ -134,7 +136,7 @@ async fn show(lab: LabHandle, send: Callback<UserAction>, id: &'static str) {
     if let Some(writer) = VIEW_WRITER.with_borrow(Clone::clone) {
         return writer.emit(id);
     }
-    let protocol = lab.read(Session::protocol);
+    let protocol = lab.read(|session| session.timeline().protocol());
     let is_ready = match id {
         "" => true,
         SEQUENCE_VIEW => sequence_diagram::load().await,
@@ -145,7 +147,7 @@ async fn show(lab: LabHandle, send: Callback<UserAction>, id: &'static str) {
         return send.emit(UserAction::Banner(Some(text)));
     }
     // Another protocol may have been opened meanwhile.
-    if protocol == lab.read(Session::protocol) {
+    if protocol == lab.read(|session| session.timeline().protocol()) {
         lab.set_view(id);
         send.emit(UserAction::Redraw);
     }

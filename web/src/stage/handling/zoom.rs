@@ -71,7 +71,10 @@ impl HandlingProps {
 }
 
 fn has_placed_nodes(session: &Session, count: usize) -> bool {
-    (0..).map(NodeId).take(count).any(|node| session.node_place(node) != session.home_place(node))
+    (0..)
+        .map(NodeId)
+        .take(count)
+        .any(|node| session.timeline().node_place(node) != session.timeline().home_place(node))
 }
 
 /// The last items of the menu *View*. It stays open while the reader zooms in and out.

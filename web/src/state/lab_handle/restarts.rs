@@ -1,8 +1,8 @@
 //! Changes of settings, which replace the session. They can be undone like interventions.
 
-use super::LabHandle;
+use super::{LabHandle, OpenRun};
 use crate::actions::setting_change::SettingChange;
-use crate::base::lab::{Command, Session};
+use crate::base::lab::Command;
 use faultline_lab::cards::may_predict;
 use faultline_lab::settings;
 use std::rc::Rc;
@@ -15,7 +15,7 @@ const RESTARTS_MAX: usize = 8;
 pub(super) struct Restarts {
     last: Option<Rc<SettingChange>>,
     done: Vec<Restart>,
-    pub(super) undone: Vec<Session>,
+    pub(super) undone: Vec<OpenRun>,
 }
 
 /// What a change of settings has displaced.
@@ -23,7 +23,7 @@ struct Restart {
     /// Whether the session before it became the earlier run.
     became_earlier: bool,
     /// If so, the former earlier run; otherwise that session.
-    displaced: Option<Session>,
+    displaced: Option<OpenRun>,
     planned: usize,
     showed_changed: bool,
 }
@@ -31,13 +31,13 @@ struct Restart {
 impl LabHandle {
     /// Replaces the session by the same run with other settings, and keeps the run as it was: the
     /// story that the reader has left, or else the last run that was not made by settings alone.
-    pub(crate) fn play_instead(&self, session: Session) {
+    pub(crate) fn play_instead(&self, run: OpenRun) {
         self.0.restarts.borrow_mut().undone.clear();
-        let program = &session.opened_scenario().program;
-        let is_edited = self.read(|shown| shown.opened_scenario().program != *program);
-        self.restart(session);
+        let program = &run.session.timeline().opened_scenario().program;
+        let is_edited = self.read(|shown| shown.timeline().opened_scenario().program != *program);
+        self.restart(run);
         // The editor of a program or a diagram has its own undo, and must match the run.
-        if is_edited || self.read(Session::is_prerecorded) {
+        if is_edited || self.read(|session| session.timeline().is_prerecorded()) {
             self.0.restarts.take();
         }
     }
@@ -53,7 +53,8 @@ impl LabHandle {
 
     /// Whether the run that the replays have left, if any, allows predictions.
     pub(crate) fn earlier_run_may_predict(&self) -> bool {
-        !self.shows_changed_run() || self.0.earlier.borrow().as_ref().is_none_or(may_predict)
+        !self.shows_changed_run()
+            || self.0.earlier.borrow().as_ref().is_none_or(|run| may_predict(&run.session))
     }
 
     /// How many replays can be undone.
@@ -63,21 +64,25 @@ impl LabHandle {
 
     /// Whether there is an intervention or a change of settings to undo.
     pub(crate) fn can_undo(&self) -> bool {
-        self.read(Session::can_undo) || !self.0.restarts.borrow().done.is_empty()
+        self.read(|session| session.timeline().can_undo())
+            || !self.0.restarts.borrow().done.is_empty()
     }
 
     /// Whether there is one to redo.
     pub(crate) fn can_redo(&self) -> bool {
-        self.read(Session::can_redo) || !self.0.restarts.borrow().undone.is_empty()
+        self.read(|session| session.timeline().can_redo())
+            || !self.0.restarts.borrow().undone.is_empty()
     }
 
     /// Carries out a command if it undoes or redoes a change of settings. Returns whether it did.
     pub(crate) fn undo_or_redo_restart(&self, command: &Command) -> bool {
         let is_done = match command {
-            Command::Undo if !self.read(Session::can_undo) => self.undo_restart().is_some(),
-            Command::Redo if !self.read(Session::can_redo) => {
+            Command::Undo if !self.read(|session| session.timeline().can_undo()) => {
+                self.undo_restart().is_some()
+            }
+            Command::Redo if !self.read(|session| session.timeline().can_redo()) => {
                 let undone = self.0.restarts.borrow_mut().undone.pop();
-                undone.map(|session| self.restart(session)).is_some()
+                undone.map(|run| self.restart(run)).is_some()
             }
             _ => false,
         };
@@ -87,15 +92,16 @@ impl LabHandle {
         is_done
     }
 
-    fn restart(&self, session: Session) {
+    fn restart(&self, run: OpenRun) {
         let state = &self.0;
         state.is_readers_work.set(true);
-        let planned = state.planned.replace(settings::intervention_count(&session));
+        let planned = state.planned.replace(settings::intervention_count(&run.session));
         let showed_changed = state.shows_changed.replace(true);
-        let before = state.session.replace(session);
-        let keeps_story = state.earlier.borrow().as_ref().is_some_and(Session::has_story);
-        let became_earlier =
-            !showed_changed || (settings::intervention_count(&before) > planned && !keeps_story);
+        let before = state.run.replace(run);
+        let keeps_story =
+            state.earlier.borrow().as_ref().is_some_and(|run| run.session.story().is_told());
+        let became_earlier = !showed_changed
+            || (settings::intervention_count(&before.session) > planned && !keeps_story);
         let displaced =
             if became_earlier { state.earlier.replace(Some(before)) } else { Some(before) };
         let done = &mut state.restarts.borrow_mut().done;
@@ -112,7 +118,7 @@ impl LabHandle {
         let (state, mut restarts) = (&self.0, self.0.restarts.borrow_mut());
         let Restart { became_earlier, displaced, planned, showed_changed } = restarts.done.pop()?;
         let before = if became_earlier { state.earlier.replace(displaced) } else { displaced };
-        restarts.undone.push(state.session.replace(before?));
+        restarts.undone.push(state.run.replace(before?));
         state.planned.set(planned);
         state.shows_changed.set(showed_changed);
         self.clear_picture();

@@ -11,7 +11,7 @@ impl LabHandle {
     /// What the reader sees of the run's story, or of the one it had before its settings changed.
     pub(crate) fn telling(&self) -> Option<Telling> {
         self.read(Telling::of).or_else(|| {
-            let mut left = Telling::of(self.0.earlier.borrow().as_ref()?)?;
+            let mut left = Telling::of(&self.0.earlier.borrow().as_ref()?.session)?;
             (left.state, left.story.state) = (ReaderState::Changed, StoryPhase::Left(true));
             (left.task, left.change, left.is_at_end, left.can_go_back) = (None, None, false, true);
             left.playing = self.read(Playable::playing);
@@ -26,37 +26,37 @@ impl LabHandle {
 
     /// Whether the reader has changed the run of a story, and not for a task.
     pub(crate) fn is_what_if(&self) -> bool {
-        self.read(captions::what_if_start).is_some()
+        self.read(|session| session.story().what_if_start()).is_some()
     }
 
     /// See `Session::take_story`.
     pub(crate) fn take_story(&self, scenario: &faultline_lab::Scenario) -> bool {
-        self.0.session.borrow_mut().take_story(scenario)
+        self.session_mut().take_story(scenario)
     }
 
     /// Goes on or back in the story. Returns whether it has anything in that direction.
     pub(crate) fn turn_page(&self, forward: bool) -> Result<bool, Error> {
-        self.0.session.borrow_mut().turn(forward)
+        self.session_mut().turn(forward)
     }
 
     /// See [`moves::perform`].
     pub(crate) fn perform(&self, inputs: &[Input]) -> Option<Reaction> {
-        moves::perform(&mut self.0.session.borrow_mut(), inputs)
+        moves::perform(&mut self.session_mut(), inputs)
     }
 
     /// See [`open_task::slide`].
     pub(crate) fn slide(&self, value: u64) -> Result<(), Error> {
-        open_task::slide(&mut self.0.session.borrow_mut(), value)
+        open_task::slide(&mut self.session_mut(), value)
     }
 
     /// See `Session::rest_at_step`.
     pub(crate) fn rest_at_step(&self) {
-        self.0.session.borrow_mut().rest_at_step();
+        self.session_mut().rest_at_step();
     }
 
     /// Sets whether a story has only its captions, and so does not slow down for each event.
     pub(crate) fn show_only_captions(&self, only_captions: bool) {
-        captions::show_only(&mut self.0.session.borrow_mut(), only_captions);
+        captions::show_only(&mut self.session_mut(), only_captions);
     }
 
     /// Whether the story stays although the run was changed. Otherwise the playground replaces it.

@@ -106,7 +106,7 @@ impl Actions {
         let mut scenario = Scenario { open_us: None, ..settings::branch_as_scenario(session) };
         scenario.remove_story();
         scenario.library_id.clear();
-        let inputs = session.branch_run().play.run.inputs().iter().rev();
+        let inputs = session.timeline().branch_run().play.run.inputs().iter().rev();
         let added = inputs.take_while(|input| input.after.is_some()).count();
         Self {
             aims_at_centre: aims_at_centre(&scenario),

@@ -73,7 +73,7 @@ struct Series {
 
 /// The metric with this id. Without one, it is the first that all values of the variable have.
 fn chosen_metric(session: &Session, variable: &Variable, id: &str) -> Result<TellingMetric, Error> {
-    let protocol = session.protocol();
+    let protocol = session.timeline().protocol();
     let mut offered = named_metrics(protocol).into_iter().chain(decision_metrics(protocol));
     let metric = offered.find(|it| match id {
         "" => variable.variants.iter().all(|variant| variant.can_measure(session, it.id)),
@@ -148,7 +148,7 @@ impl Comparison {
             work: Work::Survey(Box::new(HeadlessRun::begin(own, false)?)),
             variable: variable.clone(),
             until: Time::ZERO + Span::millis(span_ms),
-            nodes: session.nodes() - session.absent_nodes().len(),
+            nodes: session.timeline().nodes() - session.timeline().absent_nodes().len(),
             metric,
             actions,
             seeds: SEEDS,
@@ -193,7 +193,10 @@ impl Comparison {
 /// A span that covers the story, what the reader has seen, and what came of the last action.
 fn usual_span_ms(session: &Session, scenario: &Scenario) -> u64 {
     let last = scenario.inputs.last().map(|last| last.at);
-    span_ms_for(scenario, last.max(scenario.until_us).unwrap_or_default().max(session.end().time))
+    span_ms_for(
+        scenario,
+        last.max(scenario.until_us).unwrap_or_default().max(session.timeline().end().time),
+    )
 }
 
 /// The span over which a changed setting is measured if this much of its run was `seen`.

@@ -40,7 +40,8 @@ pub struct Variable {
 /// The settings of a run that can be compared, those of its playground first.
 #[must_use]
 pub fn variables(session: &Session) -> Vec<Variable> {
-    let (controls, inputs) = (playground::controls_of(session), session.branch_run().play.inputs());
+    let (controls, inputs) =
+        (playground::controls_of(session), session.timeline().branch_run().play.inputs());
     let [knobs, rules] = settings::knob_settings(session);
     let whole = [
         knobs,

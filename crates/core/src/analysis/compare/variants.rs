@@ -37,8 +37,9 @@ pub(super) fn of(session: &Session) -> Vec<Variants> {
 }
 
 fn of_protocols(session: &Session) -> Option<Variants> {
-    let (own, others) = (session.protocol(), other_protocol::protocols_for_same_problem(session));
-    let nodes = session.nodes() - session.absent_nodes().len();
+    let timeline = session.timeline();
+    let (own, others) = (timeline.protocol(), other_protocol::protocols_for_same_problem(session));
+    let nodes = timeline.nodes() - timeline.absent_nodes().len();
     let all = [(own, protocol_title(own))].into_iter().chain(others);
     let values: Vec<_> = all.map(|(id, title)| (title, Variant::Protocol(id, nodes))).collect();
     let title = say("compare-protocol", &[]);
@@ -47,7 +48,7 @@ fn of_protocols(session: &Session) -> Option<Variants> {
 
 /// Each item of the list is a name and the knobs that it sets, such as `pull push=0 pull=1`.
 fn of_knobs(session: &Session) -> Option<Variants> {
-    let (id, [knobs, _]) = (session.protocol(), settings::knob_settings(session));
+    let (id, [knobs, _]) = (session.timeline().protocol(), settings::knob_settings(session));
     let setting = |text: &'static str| {
         let (knob, value) = text.split_once('=')?;
         Some((knob, value.parse().ok()?))
@@ -69,7 +70,7 @@ impl Variant {
     /// Whether it has a metric of the session's protocol.
     pub(super) fn can_measure(&self, session: &Session, metric: &str) -> bool {
         match self {
-            Self::Protocol(id, _) if *id != session.protocol() => {
+            Self::Protocol(id, _) if *id != session.timeline().protocol() => {
                 metrics(id).iter().any(|known| known.id == metric)
             }
             _ => true,

@@ -31,7 +31,7 @@ enum Samples {
 /// The metrics that can be shown over time.
 #[must_use]
 pub fn shown_over_time(session: &Session) -> Vec<MetricDescription> {
-    let mut known = metrics(session.protocol());
+    let mut known = metrics(session.timeline().protocol());
     known.retain(|metric| samples_of(session, metric.id).is_some());
     known
 }
@@ -41,22 +41,23 @@ pub fn shown_over_time(session: &Session) -> Vec<MetricDescription> {
 #[must_use]
 pub fn over_time(session: &Session, id: &str) -> Option<MetricOverTime> {
     let samples = samples_of(session, id)?;
-    let interval = interval(session.end().time);
+    let interval = interval(session.timeline().end().time);
     let start = |index: u64| Time(index * interval.0);
-    let indexes = 0..=session.end().time.0 / interval.0;
+    let indexes = 0..=session.timeline().end().time.0 / interval.0;
     let values = indexes.map(|index| samples.value(start(index)..start(index + 1)));
     Some(MetricOverTime { interval, values: values.collect() })
 }
 
 fn samples_of(session: &Session, id: &str) -> Option<Samples> {
-    let log = session.branch_run().play.run.log();
+    let timeline = session.timeline();
+    let log = timeline.branch_run().play.run.log();
     let waits = || {
-        let mut waits = service(log, log.len(), session.about(), session.end().time).waits;
+        let mut waits = service(log, log.len(), timeline.about(), timeline.end().time).waits;
         // Requests that still wait are left out: nobody knows when they will end.
         waits.retain(|wait| wait.fate != Fate::Open);
         waits
     };
-    let own = || session.protocol_entry().metrics.iter().find(|metric| metric.id == id);
+    let own = || timeline.protocol_entry().metrics.iter().find(|metric| metric.id == id);
     Some(match COMMON_METRICS.iter().find(|(known, ..)| *known == id).map(|found| found.3) {
         Some(CommonMetric::Events) => events(log, |_| true),
         Some(CommonMetric::Kind(EventKind::Broken)) => return None,
@@ -151,7 +152,7 @@ mod tests {
             shown_over_time(&session).iter().map(|metric| metric.id.to_owned()).collect();
         assert!(ids.len() > 6 && !ids.iter().any(|id| id == "longest_without_answer_ms"));
         let whole = measure(&scenario, until, &ids).expect("they can be measured");
-        let counted: Vec<&str> = metrics(session.protocol())
+        let counted: Vec<&str> = metrics(session.timeline().protocol())
             .iter()
             .filter(|metric| metric.unit == "count" && ids.iter().any(|id| id == metric.id))
             .map(|metric| metric.id)

@@ -10,7 +10,7 @@ use crate::picture::{self, Figures, Picture, Point, Rect};
 use crate::playground::{self, NO_PLAYGROUND};
 use crate::run::node_table::NodeTable;
 use crate::swarm::SwarmSession;
-use crate::{Error, Scenario, Session, TimeScale};
+use crate::{DisplayState, Error, Scenario, Session, TimeScale, describe};
 use faultline_kernel::Time;
 use faultline_picture::with_caption;
 
@@ -104,17 +104,23 @@ impl Still {
 
     /// The stage of a session at its moment, with its latest event.
     #[must_use]
-    pub fn of_session(session: &Session, figures: Figures, size: Point) -> Self {
+    pub fn of_session(
+        session: &Session,
+        display: &DisplayState,
+        figures: Figures,
+        size: Point,
+    ) -> Self {
+        let timeline = session.timeline();
         Self {
-            drawing: session.picture_with(figures, size),
+            drawing: describe::picture_with(session, display, figures, size),
             captioned: None,
             heading: heading(
-                session.protocol(),
-                session.title(),
-                session.moment().time,
-                session.time_scale(),
+                timeline.protocol(),
+                timeline.title(),
+                timeline.moment().time,
+                timeline.time_scale(),
             ),
-            sentence: session.sentence().map(|row| row.text).unwrap_or_default(),
+            sentence: describe::sentence(session).map(|row| row.text).unwrap_or_default(),
         }
     }
 

@@ -9,7 +9,7 @@ use crate::export::story_player::StoryPlayer;
 use crate::lower_views::{self, Table, TableCell};
 use crate::picture::{Picture, Point, premise};
 use crate::run::node_table::NodeTable;
-use crate::{Error, Scenario, SceneNode, Session, Step};
+use crate::{Error, Scenario, SceneNode, Session, Step, describe};
 use faultline_kernel::Time;
 use faultline_picture::strip::{self, Caption};
 use std::ops::Range;
@@ -180,9 +180,9 @@ impl StoryDrawing {
         }
         let player = StoryPlayer::open_story(&scenario)?;
         if let StoryPlayer::Run(session) = &player
-            && session.nodes() > NODES_MAX
+            && session.timeline().nodes() > NODES_MAX
         {
-            return Err(super::too_many_nodes(session.nodes()));
+            return Err(super::too_many_nodes(session.timeline().nodes()));
         }
         Ok(player)
     }
@@ -195,9 +195,12 @@ impl StoryDrawing {
             }
             (StoryPlayer::Run(session), StoryViewKind::Log) => self.tables.push(StepTable {
                 table: lower_views::table(session, COLUMNS_MAX),
-                content: session.node_table(COLUMNS_MAX),
-                nodes: session.scene().nodes,
-                rules: premise::broken_rules(&session.branch_run().play, session.direction()),
+                content: describe::node_table(session.timeline(), COLUMNS_MAX),
+                nodes: describe::scene(session.timeline()).nodes,
+                rules: premise::broken_rules(
+                    &session.timeline().branch_run().play,
+                    session.story().direction(),
+                ),
             }),
             _ => {
                 let stage = self.panel(player);
@@ -218,7 +221,7 @@ impl StoryDrawing {
         match player {
             StoryPlayer::Run(session) if self.options.step.is_none() => {
                 let since = before.or(self.scenario.story_begin()).unwrap_or_default();
-                session.panel_since(since, self.sizes[0])
+                describe::panel_since(session, since, self.sizes[0])
             }
             _ => player.picture(self.sizes[0]),
         }
@@ -245,7 +248,7 @@ impl StoryDrawing {
             captions.iter().map(|(time, it)| (*time, it.letter.clone())).collect();
         let captions: Vec<_> = captions.into_iter().map(|(_, caption)| caption).collect();
         let width = self.options.size.map_or(SEQUENCE_WIDTH, |size| size.x);
-        let diagram = session.sequence_of_story(from, &letters);
+        let diagram = describe::sequence_of_story(session, from, &letters);
         self.still(diagram.with_captions(&[], width), diagram.with_captions(&captions, width))
     }
 

@@ -13,7 +13,7 @@ pub(crate) fn as_text(session: &Session) -> Vec<(String, String)> {
     let rows = knobs.chain(network_settings(session, SettingScope::All));
     let rows = rows.chain(other_settings(session));
     let rows = rows.filter(|row| row.setting != Setting::Seed);
-    let interventions = session.branch_run().play.inputs().len().to_string();
+    let interventions = session.timeline().branch_run().play.inputs().len().to_string();
     let mut all: Vec<_> = rows.map(|row| (row.name.clone(), value_as_text(&row))).collect();
     for (part, part_name) in network_parts(session) {
         let own = network_settings(session, part).into_iter().filter(|it| it.value != it.default);

@@ -7,7 +7,7 @@ use faultline_sim::{Bandwidth, MessageScope};
 /// The limits that have been set for exactly this part of the network, at this moment.
 #[must_use]
 pub fn bandwidth(session: &Session, part: SettingScope) -> Option<Bandwidth> {
-    session.branch_run().play.run.view().bandwidth(message_scope(session, part).as_ref())
+    session.timeline().branch_run().play.run.view().bandwidth(message_scope(session, part).as_ref())
 }
 
 /// The input that sets them, or with `None` removes them.
@@ -22,7 +22,7 @@ fn message_scope(session: &Session, part: SettingScope) -> Option<MessageScope> 
         SettingScope::Node(node) => Some(MessageScope::Node(node)),
         SettingScope::Link(from, to) => Some(MessageScope::Link { from, to, both: true }),
         SettingScope::Part(index) => {
-            let part = session.opened_scenario().network.overrides.get(index)?;
+            let part = session.timeline().opened_scenario().network.overrides.get(index)?;
             let link = (part.from, part.to, part.both);
             MessageScope::from_keys(part.node, part.groups.as_ref(), link).ok()?
         }

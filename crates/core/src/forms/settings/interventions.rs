@@ -15,21 +15,22 @@ const TIME_MAX_MS: u64 = 600_000;
 /// How many crashes, partitions, requests and so on the branch has that is shown.
 #[must_use]
 pub fn intervention_count(session: &Session) -> usize {
-    session.branch_run().play.inputs().len()
+    session.timeline().branch_run().play.inputs().len()
 }
 
 /// The crashes, partitions, requests and so on of the branch that is shown, with their times.
 #[must_use]
 pub fn intervention_settings(session: &Session) -> Vec<SettingRow> {
+    let timeline = session.timeline();
     let inputs = scenario_of_branch(session).inputs.into_iter().take(ROWS_MAX);
     let row = |(place, scheduled): (usize, faultline_sim::ScheduledInput<_>)| {
         let value = scheduled.at.0 / 1_000;
         SettingRow {
             setting: Setting::InterventionTime(place),
             name: input_text(
-                session.about(),
-                session.names(),
-                &session.branch_run().play.as_told(scheduled.input),
+                timeline.about(),
+                timeline.names(),
+                &timeline.branch_run().play.as_told(scheduled.input),
             ),
             unit: SettingUnit::Millis,
             value,

@@ -185,10 +185,11 @@ const FAR_TIMES: u64 = 3;
 /// The parts of the network that have settings of their own, with their names.
 #[must_use]
 pub fn network_parts(session: &Session) -> Vec<(SettingScope, String)> {
-    let parts = session.opened_scenario().network.overrides.iter().enumerate();
+    let timeline = session.timeline();
+    let parts = timeline.opened_scenario().network.overrides.iter().enumerate();
     let name = |mut part: ScopedNetwork| {
-        part.groups.iter_mut().for_each(|groups| session.branch_run().play.hide_spares(groups));
-        name_of(&part, session.names())
+        part.groups.iter_mut().for_each(|groups| timeline.branch_run().play.hide_spares(groups));
+        name_of(&part, timeline.names())
     };
     parts.map(|(place, part)| (scope_of(part, place), name(part.clone()))).collect()
 }
@@ -199,7 +200,7 @@ pub fn network_parts(session: &Session) -> Vec<(SettingScope, String)> {
 /// If these are no nodes or all, or if there are too many groups already.
 pub fn with_group(session: &Session, group: &[NodeId]) -> Result<Scenario, Error> {
     let mut scenario = scenario_of_branch(session);
-    let count = u32::try_from(session.nodes()).unwrap_or(u32::MAX);
+    let count = u32::try_from(session.timeline().nodes()).unwrap_or(u32::MAX);
     let others = (0..count).map(NodeId).filter(|node| !group.contains(node)).collect();
     let groups = Some(vec![group.to_vec(), others]);
     let [min, max] = scenario.network.latency_us;

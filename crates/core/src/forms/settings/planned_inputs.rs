@@ -72,7 +72,7 @@ fn send_later(message: &mut MessageId, log: &Log, before: u32) {
 mod tests {
     use crate::export::log_export;
     use crate::forms::settings::{knob_settings, with_setting};
-    use crate::{Command, Input, RoleShape, Scenario, Session};
+    use crate::{Command, Input, RoleShape, Scenario, Session, describe};
     use faultline_kernel::Time;
 
     fn apply(session: &mut Session, command: Command) {
@@ -87,14 +87,14 @@ mod tests {
         apply(&mut session, Command::RunTo(Time(500_000)));
         // Now an event has just happened.
         apply(&mut session, Command::StepForward);
-        let nodes = session.scene().nodes;
+        let nodes = describe::scene(session.timeline()).nodes;
         let leader = nodes.iter().find(|node| node.role.shape == RoleShape::Crowned);
         let leader = leader.expect("it was elected").id;
         apply(&mut session, Command::Intervene(Input::Hold { on: true }));
         apply(&mut session, Command::Intervene(Input::request(leader, None)));
         apply(&mut session, Command::Intervene(Input::request(leader, None)));
-        let now = session.moment().time;
-        let sent = session.scene().messages;
+        let now = session.timeline().moment().time;
+        let sent = describe::scene(session.timeline()).messages;
         let sent: Vec<_> = sent.iter().map(|it| it.name).filter(|it| it.sent_us == now).collect();
         assert!(sent.len() >= 4, "the entry goes to all followers: {sent:?}");
         for message in sent {

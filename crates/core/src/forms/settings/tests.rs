@@ -1,7 +1,7 @@
 use super::network::{network_parts, with_group, without_part};
 use super::*;
 use crate::search::violation_search::{SearchState, ViolationSearch};
-use crate::{Command, Input};
+use crate::{Command, Input, describe, saved};
 use faultline_kernel::NodeId;
 use faultline_sim::ScheduledInput;
 
@@ -32,7 +32,7 @@ fn the_same_run_is_played_with_another_value_up_to_the_same_time() {
     let of_missing = |input: &ScheduledInput<_>| input.input.nodes().contains(&NodeId(4));
     assert!(!three.inputs.iter().any(of_missing) && three.steps.is_empty());
     let played = Session::open(three).expect("it is valid");
-    assert_eq!(played.scene().nodes.len(), 3);
+    assert_eq!(describe::scene(played.timeline()).nodes.len(), 3);
 }
 
 #[test]
@@ -48,18 +48,18 @@ fn a_run_made_by_hand_is_made_again_under_another_setting() {
         Input::Fire { node: NodeId(1), timer: "election".into(), about: None, skips_wait: false },
     );
     for _ in 0..6 {
-        let scene = session.scene();
+        let scene = describe::scene(session.timeline());
         let message = scene.messages.first().expect("votes are asked for and given").name;
         act(&mut session, Input::Deliver { message });
     }
-    let log = session.events(0..session.event_count());
+    let log = describe::events(session.timeline(), 0..session.timeline().event_count());
     let times: Vec<Time> = log.iter().map(|event| event.time).collect();
     assert!(times.last() > times.get(5), "each delivery takes a moment: {times:?}");
     let [_, broken] = knob_settings(&session);
     let other = change(&session, &broken, Setting::Knob("stale_reads"), 1);
     let mut again = Session::open(other.expect("it is a switch")).expect("it is valid");
     while again.work(100_000) {}
-    assert_eq!(again.scene().nodes, session.scene().nodes);
+    assert_eq!(describe::scene(again.timeline()).nodes, describe::scene(session.timeline()).nodes);
 }
 
 #[test]
@@ -101,7 +101,7 @@ fn a_link_or_a_node_can_be_slow_alone_and_ranges_give_way() {
         let values = network_settings(&session, part).into_iter().map(|row| row.value);
         assert_eq!(values.take(2).collect::<Vec<_>>(), [80, 80], "{part:?}");
     }
-    assert_eq!(session.scenario().network.overrides.len(), 2);
+    assert_eq!(saved::scenario(session.timeline()).network.overrides.len(), 2);
 }
 
 #[test]
@@ -122,7 +122,7 @@ fn a_broken_rule_is_seen_in_a_random_run_which_opens_there() {
     assert!(found.inputs.len() * 4 < inputs[0], "{} of {}", found.inputs.len(), inputs[0]);
     let mut session = Session::open(found).expect("it is valid");
     while session.work(100_000) {}
-    assert!(session.properties().iter().any(|row| row.broken.is_some()));
+    assert!(describe::properties(session.timeline()).iter().any(|row| row.broken.is_some()));
 }
 
 #[test]
@@ -155,7 +155,7 @@ fn clients_read_as_often_as_is_set() {
         let mut session = with(&clients, Setting::Reads, share);
         session.apply(Command::RunTo(Time(3_000_000))).expect("it can be played");
         while session.work(100_000) {}
-        let events = session.events(0..session.event_count());
+        let events = describe::events(session.timeline(), 0..session.timeline().event_count());
         let asked = |word: &str| events.iter().filter(|it| it.text.contains(word)).count();
         (asked(" to read "), asked(" to write "))
     };

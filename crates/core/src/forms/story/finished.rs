@@ -19,7 +19,7 @@ pub(super) fn with_story(
 ) -> Result<Scenario, Error> {
     let StoryDraft { title, summary, .. } = draft;
     for (step, staging) in &mut staged {
-        staging.fit(step.at_us, session.nodes());
+        staging.fit(step.at_us, session.timeline().nodes());
     }
     let (mut steps, stagings): (Vec<Step>, _) = staged.into_iter().unzip();
     let empty = |text: &str| text.trim().is_empty();
@@ -78,7 +78,7 @@ pub(super) fn with_story(
     scenario.stage_steps(stagings);
     scenario.staging.script.clear();
     // What an empty focus means depends on whether steps point, so the view is kept explicitly.
-    let (shown, _) = session.opened_scenario().view_and_subject();
+    let (shown, _) = session.timeline().opened_scenario().view_and_subject();
     if scenario.view_and_subject().0 != shown {
         scenario.staging.focus = scenario.focus_for(shown);
     }

@@ -48,8 +48,8 @@ pub fn open_draft(run: Scenario, draft: &StoryDraft) -> Result<OpenedDraft, Erro
 /// An author who went back and intervened opened a branch without the later interventions, while
 /// all steps stayed.
 fn step_of_other_branch(session: &Session, steps: &[StagedStep]) -> Option<usize> {
-    let (mut child, mut left_out) = (session.branch_run(), Vec::new());
-    for branch in session.branch_runs().iter().rev() {
+    let (mut child, mut left_out) = (session.timeline().branch_run(), Vec::new());
+    for branch in session.timeline().branch_runs().iter().rev() {
         if branch.id == child.parent && branch.id != child.id {
             let later = branch.play.run.inputs().iter().skip(child.inherited_inputs);
             left_out.extend(later.filter(|input| input.after.is_some()).map(|input| input.at));
@@ -67,7 +67,7 @@ pub fn settings_of_story(session: &Session) -> String {
     // Interventions are a part of the story.
     all.pop();
     let all: Vec<String> = all.into_iter().map(|(name, value)| name + " " + &value).collect();
-    format!("{}, {}", session.opened_scenario().seed, all.join(", "))
+    format!("{}, {}", session.timeline().opened_scenario().seed, all.join(", "))
 }
 
 /// Whether [`settings_of_story`] once gave this text for the same settings. Only their

@@ -24,11 +24,11 @@ pub(super) fn readable_steps(session: &Session, mut steps: Vec<StagedStep>) -> V
 
 fn make_readable(session: &Session, step: &mut Step, next: Option<Time>) {
     // A step may be moved a microsecond on, behind what was done at its moment.
-    let (about, asked) = (session.about(), Time(step.at_us.0.saturating_add(1)));
+    let (about, asked) = (session.timeline().about(), Time(step.at_us.0.saturating_add(1)));
     let can_be_asked = |question: &Question| {
         !is_empty(&question.text)
             && !question.answers.iter().any(|answer| is_empty(&answer.text))
-            && question.check(asked, next, about, session.nodes()).is_ok()
+            && question.check(asked, next, about, session.timeline().nodes()).is_ok()
     };
     let mut texts = vec![std::mem::take(&mut step.text)];
     if let Some(question) = step.question.take_if(|question| !can_be_asked(question)) {

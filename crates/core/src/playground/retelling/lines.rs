@@ -25,7 +25,8 @@ type Line = (Candidate, Decision);
 /// About `count` steps at most, about the shown branch from the event `first` on.
 pub(super) fn steps(session: &Session, first: u32, count: usize) -> Vec<Step> {
     // A copy can go to other moments.
-    let (mut play, end) = (session.branch_run().play.copy(), session.end().time);
+    let (mut play, end) =
+        (session.timeline().branch_run().play.copy(), session.timeline().end().time);
     let outcomes = outcomes(session, &mut play);
     let run = run_at(&mut play, end);
     let mut actions = run.actions(usize::MAX);
@@ -58,7 +59,8 @@ fn outcomes(session: &Session, play: &mut ScenarioRun) -> Option<Vec<Sentence>> 
     let parts = u32::try_from(parts.min(PARTS_MAX)).ok()?;
     let (mut all, mut known) = (Vec::new(), 0);
     for later_parts in (0..parts).rev() {
-        let end = session.branch_run().moment_after(events - events / parts * later_parts);
+        let end =
+            session.timeline().branch_run().moment_after(events - events / parts * later_parts);
         let run = run_at(play, end.time);
         let is_new = |it: &Sentence| run.reported_events(it).first() >= Some(&known);
         all.extend(run.outcomes_of_all_requests()?.into_iter().filter(is_new));

@@ -30,8 +30,9 @@ pub const RETOLD_STEPS_MAX: usize = 12;
 /// If the session is still being opened, the story would have too many steps, or the run depends on
 /// an action at a node before all nodes had started.
 pub fn retold(session: &Session) -> Result<Scenario, Error> {
-    if session.is_opening() {
-        let text = message(&session.branch_run().play, "told-still-opening", &Phrase::default());
+    let timeline = session.timeline();
+    if timeline.is_opening() {
+        let text = message(&timeline.branch_run().play, "told-still-opening", &Phrase::default());
         return Err(Error::new(text.unwrap_or_default()));
     }
     let (mut story, left) = (shown_branch(session), departure(session));
@@ -46,7 +47,7 @@ pub fn retold(session: &Session) -> Result<Scenario, Error> {
     if let Some((event, time)) = left {
         kept = steps_until(&story, time);
         story.summary.clear();
-        let earlier = session.branch_run().moment_after(event).time;
+        let earlier = timeline.branch_run().moment_after(event).time;
         make_way(&mut kept, &mut new, time, earlier < time);
     }
     let focus = kept.last().and_then(|(_, staging)| staging.focus.clone());
@@ -65,9 +66,9 @@ pub fn retold(session: &Session) -> Result<Scenario, Error> {
     story.stage_steps(stagings);
     (story.staging.focus, story.staging.subject) = (story.focus_for(&view), subject);
     (story.staging.is_retold, story.staging.is_in_tour) = (true, false);
-    story.inputs = story.planned_inputs(&session.branch_run().play.run, u32::MAX)?;
+    story.inputs = story.planned_inputs(&timeline.branch_run().play.run, u32::MAX)?;
     // That may add an event, so only the time says where it ends.
-    (story.end, story.golden_us) = (Some(Moment { events: u32::MAX, ..session.end() }), None);
+    (story.end, story.golden_us) = (Some(Moment { events: u32::MAX, ..timeline.end() }), None);
     story.library_id.clear();
     story.staging.known_as.clear();
     story.check()?;
@@ -87,14 +88,14 @@ pub fn retold_scenario(scenario: &Scenario) -> Result<Scenario, Error> {
     }
     let mut session = Session::open(scenario.clone())?;
     while session.work(u32::MAX) {}
-    let is_saved = scenario.end.is_some() && session.end().time > Time::ZERO;
+    let is_saved = scenario.end.is_some() && session.timeline().end().time > Time::ZERO;
     if !is_saved {
-        let inputs = session.branch_run().play.run.inputs().iter().map(|input| input.at);
+        let inputs = session.timeline().branch_run().play.run.inputs().iter().map(|input| input.at);
         let end = inputs.fold(scenario.default_end(), Time::max);
         session.apply(Command::RunTo(end))?;
         while session.work(u32::MAX) {}
-        if session.branch_run().play.run.is_full() {
-            return Err(session.branch_run().play.why_full());
+        if session.timeline().branch_run().play.run.is_full() {
+            return Err(session.timeline().branch_run().play.why_full());
         }
     }
     retold(&session)
@@ -103,22 +104,24 @@ pub fn retold_scenario(scenario: &Scenario) -> Result<Scenario, Error> {
 /// The steps from the journal alone: since the reader left the story, or else of the whole run.
 pub(crate) fn steps_of_what_if(session: &Session) -> Vec<Step> {
     let (first, time) = departure(session).unwrap_or_default();
-    let kept = session.opened_scenario().steps.partition_point(|step| step.at_us <= time);
+    let kept =
+        session.timeline().opened_scenario().steps.partition_point(|step| step.at_us <= time);
     lines::steps(session, first, RETOLD_STEPS_MAX.min(STEPS_MAX.saturating_sub(kept)))
 }
 
 fn shown_branch(session: &Session) -> Scenario {
-    let (opened, play) = (session.opened_scenario(), &session.branch_run().play);
+    let timeline = session.timeline();
+    let (opened, play) = (timeline.opened_scenario(), &timeline.branch_run().play);
     let (branches, branch, moment, check) = Default::default();
-    let (inputs, end) = (play.inputs(), Some(play.stored(opened.counting, session.end())));
+    let (inputs, end) = (play.inputs(), Some(play.stored(opened.counting, timeline.end())));
     let open_us = opened.open_us.min(opened.steps.first().map(|step| step.at_us));
     Scenario { inputs, end, open_us, branches, branch, moment, check, ..opened.clone() }
 }
 
 /// The event and the time of the action with which the reader left the story.
 fn departure(session: &Session) -> Option<(u32, Time)> {
-    session.opened_scenario().steps.first()?;
-    let run = &session.branch_run().play.run;
+    session.timeline().opened_scenario().steps.first()?;
+    let run = &session.timeline().branch_run().play.run;
     let index = run.inputs()[..run.inputs_done()].iter().position(|it| it.after.is_some())?;
     let ScheduledInput { at, after, .. } = run.inputs()[index];
     let first = at.0.checked_sub(1).map_or(0, |before| run.log().count_until(Time(before)));

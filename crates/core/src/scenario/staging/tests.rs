@@ -1,5 +1,5 @@
 use crate::forms::settings;
-use crate::{Command, NodeId, Scenario, ScenarioFile, Session, Time, link};
+use crate::{Command, NodeId, Scenario, ScenarioFile, Session, Time, link, saved};
 use serde_json::{Value, json};
 
 fn written() -> Value {
@@ -90,14 +90,15 @@ fn a_node_that_was_moved_is_in_the_link_and_changes_no_run() {
     let mut session = Session::open(scenario).expect("it is sound");
     session.apply(Command::RunTo(Time(200_000))).expect("it can be played");
     while session.work(100_000) {}
-    let (before, short_link) = (session.scenario_for_link(), session.fragment());
+    let (before, short_link) =
+        (saved::scenario_for_link(session.timeline()), saved::fragment(session.timeline()));
     session.place_node(NodeId(1), Some([250, 60_000]));
     session.place_node(NodeId(99), Some([0, 0]));
-    let shared = link::decode(&session.fragment()).expect("the link is sound");
+    let shared = link::decode(&saved::fragment(session.timeline())).expect("the link is sound");
     assert_eq!(shared.staging.place(NodeId(1)), Some([250, 1_000]));
     assert_eq!((&shared.check, &shared.branches), (&before.check, &before.branches));
     session.place_node(NodeId(1), None);
-    assert_eq!(session.fragment(), short_link);
+    assert_eq!(saved::fragment(session.timeline()), short_link);
 }
 
 #[test]

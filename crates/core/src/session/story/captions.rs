@@ -1,30 +1,30 @@
 //! A story as it is published: with its author's captions, and no sentences of ours between them.
 
-pub use super::telling::{ReaderState, Telling};
-pub use super::what_if::what_if_start;
-
 use super::view::{StoryPhase, StoryView};
 use crate::catalogue::words::translated;
 use crate::scenario::story::Step;
 use crate::session::Session;
 use faultline_kernel::Time;
 
+pub use super::telling::{ReaderState, Telling};
+
 /// Sets whether a story shows only its author's captions, and no events between two steps.
 pub fn show_only(session: &mut Session, only_captions: bool) {
-    session.story.has_only_captions = only_captions;
+    session.reader.has_only_captions = only_captions;
 }
 
 /// What [`show_only`] has set.
 #[must_use]
 pub fn are_shown_alone(session: &Session) -> bool {
-    session.story.has_only_captions
+    session.reader.has_only_captions
 }
 
 /// What the button says that goes on, if the run is at a step whose author has named it.
 #[must_use]
 pub fn button(session: &Session) -> Option<String> {
-    let step = (session.is_at_step() && session.follows_story()).then(|| session.current_step())?;
-    let words = session.scenario.staging_of(step)?.button.as_deref()?;
+    let step = (session.story().is_at_step() && session.story().is_followed())
+        .then(|| session.story().current_step())?;
+    let words = session.timeline.opened_scenario().staging_of(step)?.button.as_deref()?;
     Some(translated(words).to_owned())
 }
 
@@ -81,8 +81,8 @@ mod tests {
             [(155_000, 0, true), (157_000, 1, false), (160_000, 1, true), (170_000, 1, true)]
         {
             apply(&mut session, Command::RunTo(Time(time)));
-            let story = session.story().expect("it is told");
-            let place = Place::at(Time(time), &session.story.steps, &story, false);
+            let story = session.story().view().expect("it is told");
+            let place = Place::at(Time(time), &session.reader.progress.steps, &story, false);
             let place = place.expect("it has steps");
             assert_eq!((place.step, place.is_reached), (step, is_reached), "{time}");
             let caption = step - usize::from(!is_reached);

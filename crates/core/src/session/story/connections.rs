@@ -16,7 +16,8 @@ pub(super) struct Connections {
 impl Connections {
     /// The network as it would be after these inputs.
     pub(super) fn after(session: &Session, inputs: &[Input]) -> Self {
-        let (network, absent) = (session.branch_run().play.network(), session.absent_nodes());
+        let (network, absent) =
+            (session.timeline.branch_run().play.network(), session.timeline.absent_nodes());
         let (mut partition, mut cuts) = (&Input::cut(&network.sides()), network.cuts().to_vec());
         for input in inputs {
             if matches!(input, Input::Heal) {
@@ -29,7 +30,8 @@ impl Connections {
         }
         let groups = if let Input::Cut { groups } = partition { &groups[..] } else { &[] };
         let side = |node| groups.iter().position(|group| group.contains(&Party::Node(node)));
-        let nodes = (0..).map(NodeId).take(session.nodes()).filter(|node| !absent.contains(node));
+        let nodes =
+            (0..).map(NodeId).take(session.timeline.nodes()).filter(|node| !absent.contains(node));
         Self { sides: nodes.map(|node| (node, side(node))).collect(), cuts }
     }
 

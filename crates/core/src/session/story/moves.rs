@@ -1,12 +1,14 @@
 //! `your move`: the reader performs the next action of a script by a gesture. The run does not
 //! branch, because that action is already in it.
 
+use super::Story;
 use super::connections::Connections;
 use crate::Input;
 use crate::base::panels_and_rows::MessagePanel;
 use crate::catalogue::words::{say, translated};
 use crate::picture::message_words;
-use crate::session::Session;
+use crate::session::display_state::DisplayState;
+use crate::session::{Session, describe};
 use crate::sources::script::stored;
 use faultline_kernel::NodeId;
 use faultline_script::Plan;
@@ -29,8 +31,12 @@ pub enum Reaction {
 /// The text of the move that the story waits for, if it does.
 #[must_use]
 pub fn awaited(session: &Session) -> Option<&str> {
-    let is_resting = !session.playing || session.story.shows_a_text();
-    session.move_here().filter(|_| is_resting && !session.waits_for_answer()).map(translated)
+    let is_resting = !session.playback.playing() || session.reader.progress.shows_a_text();
+    session
+        .story()
+        .move_here()
+        .filter(|_| is_resting && !session.story().waits_for_answer())
+        .map(translated)
 }
 
 /// The gestures that this move still needs. A partition can be drawn in one stroke, but is listed
@@ -38,7 +44,7 @@ pub fn awaited(session: &Session) -> Option<&str> {
 #[must_use]
 pub fn gestures(session: &Session) -> Vec<Input> {
     let mut all = Vec::new();
-    for input in session.inputs_of_move() {
+    for input in inputs_of_move(session) {
         if matches!(input, Input::Cut { .. }) {
             let target = Connections::after(session, from_ref(input));
             let movers = Connections::after(session, &[]).movers(&target);
@@ -47,14 +53,14 @@ pub fn gestures(session: &Session) -> Vec<Input> {
             all.push(input.clone());
         }
     }
-    all.retain(|gesture| !session.story.gestures_made.contains(gesture));
+    all.retain(|gesture| !session.reader.gestures_made.contains(gesture));
     all
 }
 
 /// The gestures that were made so far, in a move that needs several.
 #[must_use]
 pub fn gestures_made(session: &Session) -> Vec<Input> {
-    session.story.gestures_made.clone()
+    session.reader.gestures_made.clone()
 }
 
 /// The node that is clicked for a gesture, if it is about one node.
@@ -78,11 +84,16 @@ pub fn node_of(gesture: &Input) -> Option<NodeId> {
 
 /// The title of a message in the words of the picture, by which the reader knows it.
 #[must_use]
-pub fn message_title(session: &Session, panel: &MessagePanel) -> String {
-    let (play, names) = (&session.branch_run().play, session.names());
+pub fn message_title(session: &Session, display: &DisplayState, panel: &MessagePanel) -> String {
+    let (play, names) = (&session.timeline.branch_run().play, session.timeline.names());
     let sends = panel.sent_by.as_slice();
-    let Some((words, _)) = message_words(play, &session.scene(), session.direction(), sends).pop()
-    else {
+    let Some((words, _)) = message_words(
+        play,
+        &describe::scene(&session.timeline),
+        describe::direction(session, display),
+        sends,
+    )
+    .pop() else {
         return panel.title.clone();
     };
     let [from, to] = [panel.name.from, panel.name.to].map(|node| names.node(node));
@@ -100,7 +111,7 @@ pub fn perform(session: &mut Session, given: &[Input]) -> Option<Reaction> {
         _ if left.is_empty() => Reaction::Complete,
         _ => Reaction::Partial,
     };
-    session.story.gestures_made.extend(if made.is_empty() { given.to_vec() } else { made });
+    session.reader.gestures_made.extend(if made.is_empty() { given.to_vec() } else { made });
     session.revision += 1;
     Some(reaction)
 }
@@ -108,7 +119,7 @@ pub fn perform(session: &mut Session, given: &[Input]) -> Option<Reaction> {
 /// Checks a gesture by the network that it leads to. A stroke removes no wall, and *Heal* removes
 /// only its own, so a move is complete once its new walls are drawn: the story repairs the rest.
 fn on_network(session: &Session, given: &[Input]) -> Reaction {
-    let asked = session.inputs_of_move();
+    let asked = inputs_of_move(session);
     let [now, wanted, reached] = [&[], asked, given].map(|inputs| blocked(session, inputs));
     let mut pairs = 0..now.len();
     let is_unasked = |pair: usize| reached[pair] != now[pair] && reached[pair] != wanted[pair];
@@ -120,7 +131,7 @@ fn on_network(session: &Session, given: &[Input]) -> Reaction {
         return Reaction::Wrong;
     }
     let mut drawn = reached;
-    for earlier in &session.story.gestures_made {
+    for earlier in &session.reader.gestures_made {
         add_walls(&mut drawn, session, earlier);
     }
     if pairs.all(|pair| drawn[pair] || !wanted[pair]) {
@@ -158,22 +169,22 @@ fn means(session: &Session, given: &Input, wanted: &Input) -> bool {
     }
 }
 
-impl Session {
+impl<'a> Story<'a> {
     /// What the script of the scenario asks of its reader. It is played once more to find out.
-    pub(super) fn plan(&self) -> Option<&Plan> {
-        let (text, player) = self.scenario.script().zip(stored::player().ok())?;
-        Some(self.plan.get_or_init(|| (player.plan)(text)))
+    pub(in crate::session) fn plan(self) -> Option<&'a Plan> {
+        let (text, player) = self.timeline.opened_scenario().script().zip(stored::player().ok())?;
+        Some(self.reader.plan.get_or_init(|| (player.plan)(text)))
     }
 
     /// The text of the move, if the run is at a step that has one.
-    pub(super) fn move_here(&self) -> Option<&str> {
-        let step = (self.is_at_step() && self.follows_story()).then(|| self.current_step())?;
-        self.scenario.staging_of(step)?.your_move.as_deref()
+    pub(in crate::session) fn move_here(self) -> Option<&'a str> {
+        let step = (self.is_at_step() && self.is_followed()).then(|| self.current_step())?;
+        self.timeline.opened_scenario().staging_of(step)?.your_move.as_deref()
     }
+}
 
-    fn inputs_of_move(&self) -> &[Input] {
-        let mut moves =
-            awaited(self).and_then(|_| self.plan()).into_iter().flat_map(|it| &it.moves);
-        moves.find(|(at, _)| *at == self.cursor.time).map_or(&[], |(_, inputs)| inputs)
-    }
+fn inputs_of_move(session: &Session) -> &[Input] {
+    let mut moves =
+        awaited(session).and_then(|_| session.story().plan()).into_iter().flat_map(|it| &it.moves);
+    moves.find(|(at, _)| *at == session.timeline.now()).map_or(&[], |(_, inputs)| inputs)
 }

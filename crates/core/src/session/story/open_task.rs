@@ -1,11 +1,10 @@
 //! An open task: its script checks the goal, and may have solutions to show and a slider.
 
-use super::task::TaskState;
+use super::Story;
 use crate::base::panels_and_rows::Action;
 use crate::catalogue::node_knobs::holding_node;
 use crate::catalogue::words::{plain, say_if_known, say_parts};
-use crate::scenario::TIME_MAX;
-use crate::session::{Session, TICK_EVENTS};
+use crate::session::{Session, saved};
 use crate::sources::script::feedback::Feedback;
 use crate::sources::script::stored;
 use crate::{Command, Error, Input, Scenario};
@@ -17,7 +16,7 @@ use std::cell::OnceCell;
 
 /// The inputs of the run that was checked last, and what the script says about it.
 #[derive(Clone, Default)]
-pub(in crate::session) struct CheckedRun {
+pub(super) struct CheckedRun {
     inputs: Vec<ScheduledInput<Value>>,
     verdict: Option<Verdict>,
     /// It is made only when a failure or a solution is shown.
@@ -41,57 +40,38 @@ pub struct Slider {
     pub buttons: Vec<String>,
 }
 
-/// The slider of the task that the reader works on, if it has one.
-#[must_use]
-pub fn slider(session: &Session) -> Option<Slider> {
-    let &faultline_script::Slider { ref knob, min, max, value, has_buttons, .. } =
-        session.plan_of_task()?.slider.as_ref()?;
-    let (label, names) = session.protocol.label_and_values(knob);
-    let name = |value: u64| names.iter().find(|it| it.1 == value).map(|it| it.0.clone());
-    let unit = session.protocol.knobs.iter().find(|it| it.id == knob)?.unit;
-    let text = |value: u64| match unit {
-        _ if has_buttons && holding_node(session.protocol(), knob).is_some() => match value {
-            0 => plain("word-nothing"),
-            _ => session.names().of(NodeId(value as u32 - 1)),
-        },
-        Unit::Switch => plain(if value == 0 { "task-slider-off" } else { "task-slider-on" }),
-        Unit::Millis => crate::words::span(faultline_kernel::Span::millis(value)),
-        Unit::Count => name(value).unwrap_or(value.to_string()),
-    };
-    let buttons = if has_buttons { (min..=max).map(text).collect() } else { Vec::new() };
-    Some(Slider { label, min, max, value, text: text(value), buttons })
-}
-
 /// Plays the script with this value of the slider, and watches the run from the task on.
 /// [`Command::ReturnToStory`] brings the story's own run back.
 ///
 /// # Errors
 /// If there is no such value, or the script cannot be played with it. Nothing has changed then.
 pub fn slide(session: &mut Session, value: u64) -> Result<(), Error> {
-    let slider = session.plan_of_task().and_then(|plan| plan.slider.as_ref());
+    let slider = session.story().plan_of_task().and_then(|plan| plan.slider.as_ref());
     let slider = slider.filter(|slider| (slider.min..=slider.max).contains(&value));
     let (slider, text) = slider
-        .zip(session.scenario.script())
+        .zip(session.timeline.opened_scenario().script())
         .ok_or_else(|| Error::new("the task has no slider with this value"))?;
     let scenario = (stored::player()?.with_setting)(text, &slider.knob, value)?;
-    let open_us = scenario.steps.get(session.current_step()).map(|step| step.at_us);
+    let open_us = scenario.steps.get(session.story().current_step()).map(|step| step.at_us);
     let mut changed = Session::open(Scenario { open_us, ..scenario })?;
     changed.catch_up();
     changed.tell_story();
-    changed.skip_story_until(changed.cursor.time);
+    changed.reader.progress.skip_until(changed.timeline.now());
     changed.apply(Command::Intervene(Input::Timers { on: true }))?;
-    if changed.sets_exercise() {
-        changed.play();
+    if changed.story().sets_exercise() {
+        changed.play(false);
     }
     let mut before = session.give_way_to(changed);
-    session.before_slider = before.before_slider.take().or(Some(Box::new(before)));
+    let own = before.before_slider.take().unwrap_or_else(|| Box::new(before));
+    session.reader.first_slider_value = own.story().slider().map(|slider| slider.value);
+    session.before_slider = Some(own);
     Ok(())
 }
 
 /// Narrows the requests and the timeouts among a node's actions to those that solutions and
 /// mistakes use, at any node of its class. Their order does not tell which is right.
 pub fn narrow_actions(session: &Session, node: NodeId, actions: &mut Vec<Action>) {
-    let plan = session.plan_of_task().into_iter();
+    let plan = session.story().plan_of_task().into_iter();
     let attempts = plan.flat_map(|plan| plan.solutions.iter().chain(&plan.mistakes));
     let used = attempts.flatten().map(|(_, input)| input);
     let timers = Vec::from_iter(used.clone().filter_map(Input::fired_timer));
@@ -102,14 +82,14 @@ pub fn narrow_actions(session: &Session, node: NodeId, actions: &mut Vec<Action>
     let sample = actions.iter().position(|action| is_request(&action.input));
     let Some(index) = sample.filter(|_| used.clone().any(is_request)) else { return };
     let sample = actions.remove(index);
-    let members = session.branch_run().play.run.view().members();
+    let members = session.timeline.branch_run().play.run.view().members();
     let class = |node: NodeId| members.get(node.index()).map(|member| member.class);
     let first = actions.len();
     for input in used {
         let Input::Request { node: asked, request, .. } = input else { continue };
         let input = Input::request(node, request.clone());
         if class(*asked) == class(node) && actions.iter().all(|known| known.input != input) {
-            let label = request.as_ref().and_then(|it| session.request_texts(node, it));
+            let label = request.as_ref().and_then(|it| session.story().request_texts(node, it));
             let label = label.map_or(sample.label.clone(), |(short, long)| short.unwrap_or(long));
             let place = first + actions[first..].partition_point(|known| known.label <= label);
             actions.insert(place, Action { label, input });
@@ -117,132 +97,96 @@ pub fn narrow_actions(session: &Session, node: NodeId, actions: &mut Vec<Action>
     }
 }
 
-impl Session {
+impl<'a> Story<'a> {
+    /// The slider of the task that the reader works on, if it has one.
+    #[must_use]
+    pub fn slider(self) -> Option<Slider> {
+        let &faultline_script::Slider { ref knob, min, max, value, has_buttons, .. } =
+            self.plan_of_task()?.slider.as_ref()?;
+        let (label, names) = self.timeline.protocol_entry().label_and_values(knob);
+        let name = |value: u64| names.iter().find(|it| it.1 == value).map(|it| it.0.clone());
+        let unit = self.timeline.protocol_entry().knobs.iter().find(|it| it.id == knob)?.unit;
+        let text = |value: u64| match unit {
+            _ if has_buttons && holding_node(self.timeline.protocol(), knob).is_some() => {
+                match value {
+                    0 => plain("word-nothing"),
+                    _ => self.timeline.names().of(NodeId(value as u32 - 1)),
+                }
+            }
+            Unit::Switch => plain(if value == 0 { "task-slider-off" } else { "task-slider-on" }),
+            Unit::Millis => crate::words::span(faultline_kernel::Span::millis(value)),
+            Unit::Count => name(value).unwrap_or(value.to_string()),
+        };
+        let buttons = if has_buttons { (min..=max).map(text).collect() } else { Vec::new() };
+        Some(Slider { label, min, max, value, text: text(value), buttons })
+    }
+
     /// Whether the reader has reached an open task.
-    pub(in crate::session) fn is_in_open_task(&self) -> bool {
+    pub(in crate::session) fn is_in_open_task(self) -> bool {
         self.step_of_task().is_some_and(|step| {
-            self.scenario.has_open_task(step) && self.story.steps[step].at_us <= self.cursor.time
+            self.timeline.opened_scenario().has_open_task(step)
+                && self.reader.progress.steps[step].at_us <= self.timeline.now()
         })
     }
 
     /// Whether the reader works on a task of a script. Each move then takes a moment, so that the
     /// same moves give the same run whether or not the task has a solution.
-    pub(in crate::session) fn has_timed_gestures(&self) -> bool {
-        let is_set = |step| !self.scenario.has_open_task(step) || self.is_in_open_task();
-        self.scenario.script().is_some() && self.step_of_task().is_some_and(is_set)
+    pub(in crate::session) fn has_timed_gestures(self) -> bool {
+        let is_set =
+            |step| !self.timeline.opened_scenario().has_open_task(step) || self.is_in_open_task();
+        self.timeline.opened_scenario().script().is_some()
+            && self.step_of_task().is_some_and(is_set)
     }
 
-    pub(super) fn plan_of_task(&self) -> Option<&Plan> {
+    pub(super) fn plan_of_task(self) -> Option<&'a Plan> {
         if self.is_in_open_task() { self.plan() } else { None }
     }
 
     /// What the script says about the run after the `last` move so far. `None` if the task is that
     /// of a scenario file.
-    pub(super) fn verdict(&self, step: usize, last: Time) -> Option<Verdict> {
-        self.scenario.script()?;
+    pub(super) fn verdict(self, step: usize, last: Time) -> Option<Verdict> {
+        self.timeline.opened_scenario().script()?;
         let Ok(player) = stored::player() else { return Some(Verdict::Unchecked) };
-        let (mut checked, inputs) = (self.checked.borrow_mut(), self.inputs_until_now());
+        let (mut checked, inputs) =
+            (self.reader.checked.borrow_mut(), self.timeline.inputs_until_now());
         if checked.inputs != inputs {
-            let mut scenario = self.scenario_until_now();
-            let later = self.branch_run().play.inputs().into_iter().skip(inputs.len());
+            let mut scenario = saved::scenario_until_now(self.timeline);
+            let later = self.timeline.branch_run().play.inputs().into_iter().skip(inputs.len());
             scenario.inputs.extend(later.filter(|planned| planned.after.is_none()));
             let verdict = (player.verdict)(&scenario, step, last);
             *checked = CheckedRun { inputs, verdict, feedback: OnceCell::new() };
         }
-        checked.verdict.or(self.scenario.has_open_task(step).then_some(Verdict::Unchecked))
+        checked.verdict.or(self
+            .timeline
+            .opened_scenario()
+            .has_open_task(step)
+            .then_some(Verdict::Unchecked))
     }
 
     /// The time of the task's step, as long as only the reader's gestures have taken any time.
-    pub(in crate::session) fn time_of_resting_task(&self) -> Option<Time> {
-        let at = self.story.steps.get(self.current_step())?.at_us;
-        let rests = || self.cursor.time.since(at).0 <= GESTURE.0 * self.interventions() as u64;
+    pub(super) fn time_of_resting_task(self) -> Option<Time> {
+        let at = self.reader.progress.steps.get(self.current_step())?.at_us;
+        let rests = || self.timeline.now().since(at).0 <= GESTURE.0 * self.interventions() as u64;
         (self.is_in_open_task() && rests()).then_some(at)
     }
 
-    /// Lets a move have its immediate effect.
-    pub(in crate::session) fn finish_gesture(&mut self) {
-        self.story.shows_solution &= self.moves_of_solved_task().is_some();
-        if self.has_timed_gestures() && !self.story.is_replayed {
-            self.advance_to(self.cursor.time + GESTURE);
-        }
-    }
-
-    /// Removes the reader's attempt, so that any number of them can be made.
-    pub(in crate::session) fn discard_attempt(&mut self) {
-        self.story.has_missed_task |=
-            self.task().is_some_and(|it| it.is_in_script && it.has_missed());
-        if let Some(own) = self.before_slider.take() {
-            self.give_way_to(*own);
-        }
-        while self.is_in_open_task() && !self.follows_story() && self.can_undo() {
-            if self.undo().is_err() {
-                break;
-            }
-            self.catch_up();
-            self.redo_stack.clear();
-            // The next attempt gets the same branch, and this remark would seem to be about it.
-            self.remark = None;
-        }
-        self.checked.borrow_mut().feedback.take();
-        (self.playing, self.story.shows_solution) = (false, false);
-    }
-
     /// Whether the task is not done, and has a solution.
-    pub(super) fn can_show_solution(&self) -> bool {
+    pub(in crate::session) fn can_show_solution(self) -> bool {
         let has_one = |plan: &Plan| {
             !plan.solutions.is_empty() || plan.slider.iter().any(|it| !it.solutions.is_empty())
         };
-        !self.story.exercise_done && self.plan_of_task().is_some_and(has_one)
-    }
-
-    /// What a clicker does in an open task: it lets the moves so far run, then jumps to their
-    /// outcome, and otherwise shows a solution. Returns whether there was anything to do.
-    pub(super) fn go_on_with_task(&mut self) -> Result<bool, Error> {
-        let is_watching = self.is_in_open_task()
-            && self.task().is_some_and(|task| task.state == TaskState::Watching);
-        if is_watching && self.playing {
-            self.advance_watching(TIME_MAX);
-        } else if is_watching {
-            self.play();
-        } else if self.can_show_solution() {
-            self.show_solution()?;
-        } else {
-            return Ok(false);
-        }
-        self.revision += 1;
-        Ok(true)
-    }
-
-    /// Plays the first solution.
-    fn show_solution(&mut self) -> Result<(), Error> {
-        let (step, plan) = (self.current_step(), self.plan().cloned().unwrap_or_default());
-        self.return_to_story();
-        self.go_to_step(step);
-        self.catch_up();
-        let start = self.cursor.time + GESTURE;
-        if let Some(value) = plan.slider.and_then(|slider| slider.solutions.first().copied()) {
-            slide(self, value)?;
-        } else {
-            for (at, input) in plan.solutions.into_iter().take(1).flatten() {
-                self.run_to(at);
-                self.catch_up();
-                self.act(&[input])?;
-            }
-            self.go(self.moment_at(start));
-            self.play();
-        }
-        self.story.shows_solution = true;
-        Ok(())
+        !self.reader.progress.exercise_done && self.plan_of_task().is_some_and(has_one)
     }
 
     /// A request in a few words, if the protocol has them, and as a sentence.
     pub(super) fn request_texts(
-        &self,
+        self,
         node: NodeId,
         request: &Value,
     ) -> Option<(Option<String>, String)> {
-        let (about, view) = (self.about(), self.protocol.view_request(request).ok()?);
-        let (kind, names) = (&about.requests[usize::from(view.kind)], self.names());
+        let (about, view) =
+            (self.timeline.about(), self.timeline.protocol_entry().view_request(request).ok()?);
+        let (kind, names) = (&about.requests[usize::from(view.kind)], self.timeline.names());
         let mut arguments =
             vec![("client", plain("task-client").into()), ("node", names.node(node))];
         let values = kind.args.iter().zip(view.args);
@@ -251,18 +195,5 @@ impl Session {
         let short = say("action").or_else(|| say("short"));
         let sentence = say_parts(&[about.id, "request", kind.id], &arguments);
         Some((short, sentence))
-    }
-
-    /// Puts another session in the place of this one, which it returns.
-    fn give_way_to(&mut self, mut other: Self) -> Self {
-        (other.revision, other.playback_clock) = (self.revision + 1, self.playback_clock.clone());
-        other.story.has_only_captions = self.story.has_only_captions;
-        other.story.has_missed_task = self.story.has_missed_task;
-        std::mem::replace(self, other)
-    }
-
-    /// The limit on a script's work also bounds this.
-    pub(super) fn catch_up(&mut self) {
-        while self.work(TICK_EVENTS) {}
     }
 }

@@ -2,9 +2,7 @@
 
 use super::progress::StoryProgress;
 use super::view::StoryPhase;
-use crate::session::Session;
-use crate::session::long_tasks::PlaybackTask;
-use crate::{Command, Error};
+use crate::Command;
 use faultline_kernel::Time;
 
 /// Where the reader of a run or a swarm is when a key is pressed.
@@ -57,44 +55,13 @@ impl StoryProgress {
     }
 }
 
-impl Session {
-    /// Goes to the next step of the story or to the one before, as the keys of a clicker do. A
-    /// question is left to the run, and a run that is on its way to the next step jumps there.
-    /// After an intervention it goes back to the story. A task that has a solution is shown solved.
-    ///
-    /// Returns `false`, and changes nothing, if the story has nothing more in that direction.
-    ///
-    /// # Errors
-    /// As for [`Session::apply`].
-    pub fn turn_page(&mut self, forward: bool) -> Result<bool, Error> {
-        if self.has_story() && self.pending() {
-            return Ok(true);
-        }
-        if self.moves_of_solved_task().is_some() {
-            return self.apply(Command::ReturnToStory).map(|()| true);
-        }
-        if forward && self.go_on_with_task()? {
-            return Ok(true);
-        }
-        let (phase, step) = (self.story_state(), self.current_step());
-        let reader = Reader { phase, step, now: self.cursor.time, playing: self.playing };
-        let Some(turn) = self.story.turn_page(&reader, forward) else { return Ok(false) };
-        self.apply(turn.command.clone())?;
-        self.playing |= turn.passes_question(self.waits_for_answer(), step, &mut self.story);
-        if let Some(stop) = self.next_stop().filter(|_| turn.jumps && self.playing) {
-            self.run_to(stop);
-            self.tasks.push_back(PlaybackTask::Arrive);
-            self.work(crate::session::TICK_EVENTS);
-        }
-        Ok(true)
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::super::tests::{STORY, apply, open, play};
     use crate::swarm::SwarmSession;
-    use crate::{Command, Input, QuestionView, Session, StoryPhase, StoryView, library_scenario};
+    use crate::{
+        Command, Input, QuestionView, Session, StoryPhase, StoryView, library_scenario, saved,
+    };
     use faultline_kernel::NodeId;
 
     fn press(session: &mut Session, forward: bool) -> bool {
@@ -112,19 +79,19 @@ mod tests {
         for jumps in [false, true] {
             let mut session = open(STORY);
             for time in [155_000, 160_000, 180_000, 250_000] {
-                assert!(press(&mut session, true) && session.playing());
-                assert!(!jumps || press(&mut session, true) && !session.playing());
+                assert!(press(&mut session, true) && session.playback().playing());
+                assert!(!jumps || press(&mut session, true) && !session.playback().playing());
                 play(&mut session);
-                assert_eq!(session.moment().time.0, time);
-                let answered = question(session.story()).and_then(|it| it.outcome);
+                assert_eq!(session.timeline().moment().time.0, time);
+                let answered = question(session.story().view()).and_then(|it| it.outcome);
                 assert_eq!(answered.map(|it| it.0), (time >= 180_000).then_some(1));
             }
-            assert_eq!(question(session.story()).and_then(|it| it.chosen), None);
+            assert_eq!(question(session.story().view()).and_then(|it| it.chosen), None);
             assert!(!press(&mut session, true), "the story has ended");
-            assert!(!session.playing());
+            assert!(!session.playback().playing());
             for time in [160_000, 155_000] {
                 assert!(press(&mut session, false));
-                assert_eq!(session.moment().time.0, time);
+                assert_eq!(session.timeline().moment().time.0, time);
             }
             assert!(!press(&mut session, false), "this is its first step");
         }
@@ -137,12 +104,12 @@ mod tests {
         apply(&mut session, Command::RunTo(crate::Time(160_000)));
         apply(&mut session, crash.clone());
         assert!(press(&mut session, true));
-        assert_eq!(session.story().map(|story| story.state), Some(StoryPhase::Asks));
+        assert_eq!(session.story().view().map(|story| story.state), Some(StoryPhase::Asks));
         apply(&mut session, Command::RunTo(crate::Time(250_000)));
         apply(&mut session, crash);
-        let solved = session.scenario();
+        let solved = saved::scenario(session.timeline());
         assert!(!press(&mut session, true));
-        assert_eq!(session.scenario(), solved, "the solution stays");
+        assert_eq!(saved::scenario(session.timeline()), solved, "the solution stays");
     }
 
     #[test]

@@ -1,15 +1,16 @@
 //! How far the reader is in a story: what was answered, where the run stops next, and for how long
 //! a step stays. It knows neither the run nor its events, only the time.
 
+use super::results::Achieved;
+use crate::Command;
 use crate::catalogue::words::{count_words, translated};
 use crate::scenario::story::exercise::Exercise;
 use crate::scenario::story::{Question, Step};
-use crate::session::story::results::Achieved;
-use crate::{Command, Input};
 use faultline_kernel::Time;
 
 /// How fast steps are read while the run plays through them, and how long each one stays at least.
 const WORDS_PER_MINUTE: f64 = 200.0;
+
 const READING_MS_MIN: f64 = 2_000.0;
 
 /// After playing for so long without a new step, the run becomes faster and faster.
@@ -23,8 +24,6 @@ pub(crate) struct StoryProgress {
     replies: Vec<AnswerState>,
     /// Whether the story is told. Otherwise nothing stops the run.
     told: bool,
-    /// Whether only the author's texts are shown, without the sentences between two steps.
-    pub(super) has_only_captions: bool,
     /// Whether the run goes on after the last step.
     goes_beyond: bool,
     /// Whether a playing run stops at the next step, instead of waiting until it was read.
@@ -39,18 +38,8 @@ pub(crate) struct StoryProgress {
     playing_ms: f64,
     /// Whether the goal of the exercise was reached since the reader last left the story.
     pub(crate) exercise_done: bool,
-    /// How many inputs could be undone when the reader went on intervening after that.
-    pub(crate) moves_of_solution: Option<usize>,
     /// What stays when the reader goes back, or reads the story anew.
     pub(crate) achieved: Achieved,
-    /// The gestures so far, of a move that needs several.
-    pub(crate) gestures_made: Vec<Input>,
-    /// Whether the interventions are those of the author's solution.
-    pub(crate) shows_solution: bool,
-    /// Whether an attempt at the open task has failed, so that its hint stays for the next.
-    pub(crate) has_missed_task: bool,
-    /// Whether the interventions come from a receipt, which has their exact times.
-    pub(crate) is_replayed: bool,
 }
 
 /// What became of a question.
@@ -74,7 +63,6 @@ impl StoryProgress {
             achieved: Achieved::new(steps.len()),
             steps,
             told: false,
-            has_only_captions: false,
             goes_beyond: false,
             stops_at_next_step: false,
             plays_through: false,
@@ -82,11 +70,6 @@ impl StoryProgress {
             reading_ms: 0.0,
             playing_ms: 0.0,
             exercise_done: false,
-            moves_of_solution: None,
-            gestures_made: Vec::new(),
-            shows_solution: false,
-            has_missed_task: false,
-            is_replayed: false,
         }
     }
 

@@ -1,12 +1,13 @@
 //! What a reader has achieved in a story: first answers, solutions of tasks, and the end. The
 //! session only keeps it; `course/` makes a result of it, so that the first load stays small.
 
+use super::Story;
 use super::progress::StoryProgress;
 use crate::base::scene::Moment;
 use crate::run::expectation_check;
 use crate::scenario::TIME_MAX;
 use crate::scenario::story::Question;
-use crate::session::Session;
+use crate::session::timeline::Timeline;
 use faultline_kernel::Time;
 use faultline_sim::{Counting, ScheduledInput};
 use serde_json::Value;
@@ -34,6 +35,15 @@ impl Achieved {
     pub(super) fn new(steps: usize) -> Self {
         let solutions = (0..steps).map(|_| None).collect();
         Self { first_answers: vec![None; steps], solutions, times_solved: 0 }
+    }
+
+    /// Keeps the interventions up to the shown moment as the solution of a step's task.
+    pub(super) fn keep_solution(&mut self, timeline: &Timeline, step: usize) {
+        let mut interventions = timeline.inputs_until_now();
+        interventions.retain(|input| input.after.is_some());
+        let moment = timeline.branch_run().play.stored(Counting::Steps, timeline.moment());
+        self.solutions[step] = Some(Solution { interventions, moment });
+        self.times_solved += 1;
     }
 }
 
@@ -65,53 +75,33 @@ impl Reading<'_> {
     }
 }
 
-impl Session {
+impl<'a> Story<'a> {
     /// A number that changes when `story_result::of_session` does. It is 0 as long as the reader has
     /// achieved nothing.
     #[must_use]
-    pub fn results_revision(&self) -> u32 {
+    pub fn results_revision(self) -> u32 {
         self.reading().revision()
     }
 
-    /// Notes a task as solved if it is at this moment, also if the story is not told: for programs
-    /// that open the link of a solution.
-    pub fn check_untold_task(&mut self) {
-        if !self.has_story() && !self.pending() {
-            let (untold, playing) = (self.story.clone(), self.playing);
-            self.tell_story();
-            self.story.achieved = std::mem::replace(&mut self.story, untold).achieved;
-            self.playing = playing;
-        }
-    }
-
     /// What the reader has achieved in the story.
-    pub(crate) fn reading(&self) -> Reading<'_> {
-        let played = self.branch_runs[0].end().time;
-        let is_over = self.scenario.until_us.is_some_and(|until| until <= played);
+    pub(crate) fn reading(self) -> Reading<'a> {
+        let played = self.timeline.branch_runs()[0].end().time;
+        let is_over = self.timeline.opened_scenario().until_us.is_some_and(|until| until <= played);
         // A link may have interventions in its trunk. What follows them is not the story's run.
-        let changed = self.branch_runs[0].play.run.inputs().iter().find(|it| it.after.is_some());
+        let changed =
+            self.timeline.branch_runs()[0].play.run.inputs().iter().find(|it| it.after.is_some());
         let own_until = changed.map_or(TIME_MAX, |input| input.at);
         Reading {
-            story: &self.story,
+            story: &self.reader.progress,
             reached: own_until.min(if is_over { TIME_MAX } else { played }),
         }
     }
 
     /// Which answer is right, once [`Self::reading`] has reached the moment that decides it.
-    pub(crate) fn right_answer(&self, question: &Question) -> usize {
-        let trunk = &self.branch_runs[0].play;
+    pub(crate) fn right_answer(self, question: &Question) -> usize {
+        let trunk = &self.timeline.branch_runs()[0].play;
         question.right_answer(|expected| {
-            expectation_check::why_unmet(expected, self.about(), trunk).is_none()
+            expectation_check::why_unmet(expected, self.timeline.about(), trunk).is_none()
         })
-    }
-
-    /// Keeps the interventions up to this moment as the solution of a step's task.
-    pub(super) fn keep_solution(&mut self, step: usize) {
-        let play = &self.branch_run().play;
-        let mut interventions = self.inputs_until_now();
-        interventions.retain(|input| input.after.is_some());
-        let moment = play.stored(Counting::Steps, self.cursor);
-        self.story.achieved.solutions[step] = Some(Solution { interventions, moment });
-        self.story.achieved.times_solved += 1;
     }
 }

@@ -3,13 +3,15 @@
 //! An intervention stops the run, so the pace of the reader's clicks does not matter. While the run
 //! plays, the goal is checked after every step in which it can come true, at any tempo.
 
-use super::open_task::{self, Slider};
+use super::Story;
+use super::open_task::Slider;
 use crate::catalogue::words::{plain, say};
 use crate::run::input_sentences::input_text;
 use crate::scenario::TIME_MAX;
 use crate::scenario::story::exercise::Exercise;
 use crate::scenario::story::task_rules::TaskRules;
-use crate::session::Session;
+use crate::session::goals::wait_left;
+use crate::session::goals::{goal_lacks, surplus_in_role};
 use crate::sources::script::feedback::Feedback;
 use faultline_kernel::{NodeId, Span, Time};
 use faultline_script::Verdict;
@@ -19,8 +21,6 @@ use std::sync::LazyLock;
 /// For how long a run is watched after the last intervention, beyond the times that the goal names,
 /// unless the exercise has its own limit.
 const WATCHED: Span = Span::millis(3_000);
-/// How often the goal is checked in one frame at most. With more events the run slows down.
-const CHECKS_MAX: usize = 400;
 
 static NO_RULES: LazyLock<TaskRules> = LazyLock::new(TaskRules::default);
 
@@ -52,7 +52,7 @@ pub struct TaskView {
     pub hint: String,
     /// Whether its goal is in its script. Such a goal counts only while the run is watched.
     pub is_in_script: bool,
-    /// Whether [`Session::turn_page`] would show a solution.
+    /// Whether [`crate::Session::turn_page`] would show a solution.
     pub has_solution: bool,
     /// The moves so far, in sentences, if a solution is being shown.
     pub shown_moves: Option<String>,
@@ -114,10 +114,10 @@ impl Attempt {
     }
 }
 
-impl Session {
+impl<'a> Story<'a> {
     /// The exercise that the reader works on, if there is one.
     #[must_use]
-    pub fn task(&self) -> Option<TaskView> {
+    pub fn task(self) -> Option<TaskView> {
         let task = self.current_task()?;
         let (max, attempt) = (task.exercise.interventions_max, self.attempt(task));
         let made = attempt.as_ref().map_or(0, |attempt| attempt.interventions);
@@ -126,7 +126,9 @@ impl Session {
         let deadline = attempt.as_ref().filter(|it| it.counts()).map(|it| it.deadline);
         let (state, explanation) = match attempt {
             None => (TaskState::Open, String::new()),
-            Some(_) if self.story.exercise_done => (TaskState::Done, shown(&task.rules.shows)),
+            Some(_) if self.reader.progress.exercise_done => {
+                (TaskState::Done, shown(&task.rules.shows))
+            }
             Some(Attempt { forbidden: Some(input), .. }) => {
                 (TaskState::Failed, self.refusal(input))
             }
@@ -134,7 +136,7 @@ impl Session {
             // A reader who plays on may still get there.
             Some(it)
                 if self.playing && it.verdict.is_none()
-                    || (self.cursor.time < it.deadline && !self.ended()) =>
+                    || (self.timeline.now() < it.deadline && !self.run_has_ended()) =>
             {
                 (TaskState::Watching, String::new())
             }
@@ -151,7 +153,7 @@ impl Session {
             None => (explanation, None),
         };
         let tries_again =
-            self.story.has_missed_task && self.is_in_open_task() && !self.story.shows_solution;
+            self.reader.has_missed_task && self.is_in_open_task() && !self.reader.shows_solution;
         let needs_hint = has_missed && !is_halfway || tries_again && state != TaskState::Done;
         let solution = || Some(self.feedback(deadline?)?.as_solution);
         Some(TaskView {
@@ -166,42 +168,42 @@ impl Session {
             is_halfway,
             may_go_on: state == TaskState::NotYet && self.has_stages(),
             hint: if needs_hint { shown(&task.rules.hint) } else { String::new() },
-            is_in_script: self.scenario.has_open_task(task.step),
+            is_in_script: self.timeline.opened_scenario().has_open_task(task.step),
             has_solution: self.can_show_solution(),
-            shown_moves: self.story.shows_solution.then(|| solution().unwrap_or_default()),
-            slider: open_task::slider(self),
+            shown_moves: self.reader.shows_solution.then(|| solution().unwrap_or_default()),
+            slider: self.slider(),
         })
     }
 
     /// Whether the reader works on an exercise that is not done.
     #[must_use]
-    pub fn sets_exercise(&self) -> bool {
-        self.current_task().is_some() && !self.story.exercise_done
+    pub fn sets_exercise(self) -> bool {
+        self.current_task().is_some() && !self.reader.progress.exercise_done
     }
 
     /// The index of the step whose exercise the reader works on.
-    pub(in crate::session) fn step_of_task(&self) -> Option<usize> {
+    pub(super) fn step_of_task(self) -> Option<usize> {
         self.current_task().map(|task| task.step)
     }
 
     /// The exercise of the step at which the reader is, or at which the reader left the story. Or
     /// that of a later step which was reached, and which starts before that moment.
-    fn current_task(&self) -> Option<Task<'_>> {
-        let (current, now) =
-            (self.current_step(), self.left_story_at().unwrap_or(self.cursor.time));
-        let reached = self.branch_runs[0].end().time;
-        (current..self.story.steps.len()).find_map(|step| {
-            let exercise = self.story.exercise(step)?;
-            let rules = self.scenario.staging_of(step).map_or(&*NO_RULES, |it| &it.task);
+    fn current_task(self) -> Option<Task<'a>> {
+        let (current, now) = (self.current_step(), self.left_at().unwrap_or(self.timeline.now()));
+        let reached = self.timeline.branch_runs()[0].end().time;
+        (current..self.reader.progress.steps.len()).find_map(|step| {
+            let exercise = self.reader.progress.exercise(step)?;
+            let rules =
+                self.timeline.opened_scenario().staging_of(step).map_or(&*NO_RULES, |it| &it.task);
             let has_gone_back = rules.start_us.is_some_and(|start| start <= now)
-                && self.story.steps[step].at_us <= reached
+                && self.reader.progress.steps[step].at_us <= reached
                 && !self.plays_through();
             (step == current || has_gone_back).then_some(Task { step, exercise, rules })
         })
     }
 
-    fn attempt(&self, Task { step, exercise, rules }: Task<'_>) -> Option<Attempt> {
-        let run = &self.branch_run().play.run;
+    fn attempt(self, Task { step, exercise, rules }: Task<'_>) -> Option<Attempt> {
+        let run = &self.timeline.branch_run().play.run;
         let moves = self.readers_moves();
         let mut own = moves.iter().map(|index| (*index as u32, &run.inputs()[*index]));
         let (last, interventions) = (own.clone().map(|(_, it)| it.at).max()?, moves.len());
@@ -225,14 +227,14 @@ impl Session {
     }
 
     /// When the moves so far reach the goal, if a script checks it.
-    pub(super) fn time_of_goal(&self) -> Option<Time> {
+    pub(in crate::session) fn time_of_goal(self) -> Option<Time> {
         self.attempt(self.current_task()?)?.verdict?.reached_at()
     }
 
     /// What the goal lacks at this moment, in sentences.
-    fn lacks(&self, task: Task<'_>) -> Vec<String> {
+    fn lacks(self, task: Task<'_>) -> Vec<String> {
         match self.attempt(task).and_then(|it| it.verdict) {
-            Some(Verdict::Reached(time)) if time <= self.cursor.time => Vec::new(),
+            Some(Verdict::Reached(time)) if time <= self.timeline.now() => Vec::new(),
             Some(Verdict::Unchecked) => vec![plain("task-unchecked")],
             Some(_) => vec![plain("task-not-reached")],
             None => self.lacks_in_file(task),
@@ -240,19 +242,19 @@ impl Session {
     }
 
     /// What the goal of a scenario file lacks, which has no script to check it.
-    fn lacks_in_file(&self, Task { exercise, rules, .. }: Task<'_>) -> Vec<String> {
-        let mut lacks = self.goal_lacks(&exercise.goal);
+    fn lacks_in_file(self, Task { exercise, rules, .. }: Task<'_>) -> Vec<String> {
+        let mut lacks = goal_lacks(self.timeline, &exercise.goal);
         if let Some((role, max)) = exercise.goal.role.as_ref().zip(rules.nodes_max) {
-            lacks.extend(self.surplus_in_role(role, max));
+            lacks.extend(surplus_in_role(self.timeline, role, max));
         }
-        let world = self.branch_run().play.run.view();
+        let world = self.timeline.branch_run().play.run.view();
         let is_down = |node: &NodeId| world.condition(*node) == Condition::Down;
         let down = world.members().iter().map(|member| member.id).filter(is_down).count();
         if let Some(wanted) = rules.down.filter(|wanted| *wanted != down) {
             lacks.push(plain(if down < wanted { "task-few-down" } else { "task-many-down" }));
         }
         for node in rules.up.iter().filter(|node| world.condition(**node) != Condition::Up) {
-            lacks.push(say("task-not-up", &[("node", self.names().node(*node))]));
+            lacks.push(say("task-not-up", &[("node", self.timeline.names().node(*node))]));
         }
         lacks
     }
@@ -261,7 +263,7 @@ impl Session {
     ///
     /// # Errors
     /// Why it is not, in a sentence.
-    pub(super) fn check_task(&self, step: usize) -> Result<(), String> {
+    pub(in crate::session) fn check_task(self, step: usize) -> Result<(), String> {
         let task = self.current_task().filter(|task| task.step == step);
         let Some((task, attempt)) = task.and_then(|task| Some((task, self.attempt(task)?))) else {
             return Err(
@@ -271,83 +273,53 @@ impl Session {
         match attempt {
             Attempt { forbidden: Some(input), .. } => Err(self.refusal(input)),
             Attempt { is_too_long: true, .. } => Err(plain("task-too-many")),
-            _ if self.cursor.time < attempt.settled => {
+            _ if self.timeline.now() < attempt.settled => {
                 Err("It ends before the run has settled.".to_owned())
             }
             _ => Some(self.reason(task)).filter(|it| !it.is_empty()).map_or(Ok(()), Err),
         }
     }
 
-    fn reason(&self, task: Task<'_>) -> String {
+    fn reason(self, task: Task<'_>) -> String {
         self.lacks(task).join(" ")
     }
 
-    fn refusal(&self, input: u32) -> String {
-        let input = self.branch_run().play.input(input);
-        let text = input.map(|input| input_text(self.about(), self.names(), &input));
+    fn refusal(self, input: u32) -> String {
+        let input = self.timeline.branch_run().play.input(input);
+        let text =
+            input.map(|input| input_text(self.timeline.about(), self.timeline.names(), &input));
         say("task-not-allowed", &[("input", text.unwrap_or_default().into())])
     }
 
-    /// Stops the run when the exercise is done.
-    pub(in crate::session) fn mark_exercise(&mut self) {
-        if self.story.exercise_done || self.story.is_replayed {
-            return;
+    /// The step whose task is solved at this moment, unless that has been noted.
+    pub(in crate::session) fn newly_solved_task(self) -> Option<usize> {
+        if self.reader.progress.exercise_done || self.reader.is_replayed {
+            return None;
         }
-        let Some(task) = self.current_task() else { return };
-        let counts = |it: Attempt| it.counts() && it.settled <= self.cursor.time;
-        if self.attempt(task).is_some_and(counts) && self.lacks(task).is_empty() {
-            if !self.story.shows_solution {
-                self.keep_solution(task.step);
-            }
-            (self.story.exercise_done, self.story.moves_of_solution) = (true, None);
-            self.playing = false;
-            self.revision += 1;
-        }
-    }
-
-    /// Goes on to a later time, but not past a moment at which an exercise is decided.
-    pub(in crate::session) fn advance_watching(&mut self, time: Time) {
-        for _ in 0..CHECKS_MAX {
-            let Some((check, deadline)) = self.next_check() else { return self.advance_to(time) };
-            let before = self.cursor.time;
-            self.advance_to(check.min(time));
-            self.watch(before, deadline);
-            if !self.playing || self.pending() || self.cursor.time >= time {
-                return;
-            }
-        }
-    }
-
-    /// Stops the run if the exercise is done, or its time has run out since `before`.
-    pub(in crate::session) fn watch(&mut self, before: Time, deadline: Time) {
-        self.mark_exercise();
-        // The next move of a solution that is shown may come at this very time.
-        let goes_on = self.next_check().is_some_and(|(_, next)| next > deadline);
-        if before < deadline && deadline <= self.cursor.time && !goes_on {
-            self.playing = false;
-            self.revision += 1;
-        }
+        let task = self.current_task()?;
+        let counts = |it: Attempt| it.counts() && it.settled <= self.timeline.now();
+        (self.attempt(task).is_some_and(counts) && self.lacks(task).is_empty()).then_some(task.step)
     }
 
     /// While a run is watched: the next time at which the goal can be reached, and the deadline.
-    pub(in crate::session) fn next_check(&self) -> Option<(Time, Time)> {
-        let task = self.current_task().filter(|_| !self.story.exercise_done)?;
+    pub(in crate::session) fn next_check(self) -> Option<(Time, Time)> {
+        let task = self.current_task().filter(|_| !self.reader.progress.exercise_done)?;
         let Attempt { settled, deadline, verdict, .. } =
             self.attempt(task).filter(Attempt::counts)?;
-        let now = self.cursor.time;
+        let now = self.timeline.now();
         if let Some(verdict) = verdict {
             let check = verdict.reached_at().unwrap_or(deadline);
             // A solution that is shown has further moves, after which the goal is checked anew.
-            let run = &self.branch_run().play.run;
+            let run = &self.timeline.branch_run().play.run;
             let next = run.inputs().get(run.view().inputs_done()).map_or(TIME_MAX, |it| it.at);
             return Some((
                 if now < deadline { check.min(next).max(now) } else { TIME_MAX },
                 deadline,
             ));
         }
-        let wait_left = self.wait_left(&task.exercise.goal);
+        let wait_left = wait_left(self.timeline, &task.exercise.goal);
         let earliest = Some(settled.max(now + wait_left)).filter(|time| *time > now);
-        let check = earliest.or_else(|| self.next_event_at()).unwrap_or(TIME_MAX).max(now);
+        let check = earliest.or_else(|| self.timeline.next_event_at()).unwrap_or(TIME_MAX).max(now);
         Some((if now < deadline { check.min(deadline) } else { check }, deadline))
     }
 }

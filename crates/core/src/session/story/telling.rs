@@ -72,28 +72,37 @@ impl Telling {
     /// The story of a run, if one is told.
     #[must_use]
     pub fn of(session: &Session) -> Option<Self> {
-        let story = session.story()?;
+        let story = session.story().view()?;
         // A story that waits a moment before its first step already shows that caption.
-        let near = (session.opens_with_first_step() && !session.playing).then(|| story.moments[0]);
-        let now = near.unwrap_or(session.cursor.time);
-        let story = session.story.with_verdict_at(now, story, &|it| session.right_answer(it));
-        let task = if session.moves_of_solved_task().is_some() { None } else { session.task() };
-        let mut telling = Self::new(&session.story, story, now, session.playing, task)?;
+        let near = (session.story().opens_with_first_step() && !session.playback.playing())
+            .then(|| story.moments[0]);
+        let now = near.unwrap_or(session.timeline.now());
+        let story = session
+            .reader
+            .progress
+            .with_verdict_at(now, story, &|it| session.story().right_answer(it));
+        let task = if session.story().moves_of_solved_task().is_some() {
+            None
+        } else {
+            session.story().task()
+        };
+        let mut telling =
+            Self::new(&session.reader.progress, story, now, session.playback.playing(), task)?;
         let your_move =
             if telling.state == ReaderState::Asks { None } else { moves::awaited(session) };
         // A move without a caption has lent its text to the step.
         telling.captions.retain(|caption| Some(caption.as_str()) != your_move);
-        let play = &session.branch_run().play;
+        let play = &session.timeline.branch_run().play;
         let done = &play.run.inputs()[..play.run.view().inputs_done()];
         let change = done.iter().rposition(|input| input.after.is_some());
         let change = change.and_then(|index| play.input_text(u32::try_from(index).ok()?));
         Some(Self {
             button: captions::button(session),
             your_move: your_move.map(str::to_owned),
-            has_move: session.move_here().is_some(),
+            has_move: session.story().move_here().is_some(),
             change,
             destination: near.or(telling.destination),
-            can_undo: telling.state == ReaderState::Changed && session.can_undo(),
+            can_undo: telling.state == ReaderState::Changed && session.timeline.can_undo(),
             ..telling
         })
     }

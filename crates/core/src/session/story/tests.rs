@@ -1,6 +1,6 @@
 //! A story of Raft that stops, asks and sets an exercise.
 
-use crate::{Command, Input, Scenario, Session, StoryPhase, TaskState};
+use crate::{Command, Input, Scenario, Session, StoryPhase, TaskState, describe, saved};
 use faultline_kernel::{NodeId, Time};
 
 /// n4 becomes the leader of five servers at 0.177 s. Then the reader is asked whether n1 leads.
@@ -36,7 +36,7 @@ pub(crate) fn apply(session: &mut Session, command: Command) {
 /// Lets a playing run go on until it stops, and returns the milliseconds that this took.
 pub(crate) fn play(session: &mut Session) -> u32 {
     for frame in 0..100_000 {
-        if !session.playing() {
+        if !session.playback().playing() {
             return frame * 16;
         }
         session.tick(16.0);
@@ -47,23 +47,23 @@ pub(crate) fn play(session: &mut Session) -> u32 {
 #[test]
 fn the_run_stops_at_each_step_and_at_a_question_until_it_is_answered() {
     let mut session = open(STORY);
-    let story = session.story().expect("there is one");
+    let story = session.story().view().expect("there is one");
     assert_eq!((story.steps.len(), story.state), (1, StoryPhase::Continues), "the first is shown");
     apply(&mut session, Command::Continue);
     play(&mut session);
-    assert_eq!(session.moment().time, Time(155_000));
+    assert_eq!(session.timeline().moment().time, Time(155_000));
     apply(&mut session, Command::Continue);
     play(&mut session);
-    assert_eq!(session.moment().time, Time(160_000));
-    assert_eq!(session.story().expect("it goes on").state, StoryPhase::Asks);
+    assert_eq!(session.timeline().moment().time, Time(160_000));
+    assert_eq!(session.story().view().expect("it goes on").state, StoryPhase::Asks);
     for command in
         [Command::Play, Command::Continue, Command::StepForward, Command::NextMark, Command::End]
     {
         apply(&mut session, command.clone());
         play(&mut session);
-        assert!(session.moment().time <= Time(160_000), "{command:?} shows the answer");
+        assert!(session.timeline().moment().time <= Time(160_000), "{command:?} shows the answer");
     }
-    assert!(session.end().time <= Time(160_000), "the timeline does not show it either");
+    assert!(session.timeline().end().time <= Time(160_000), "the timeline does not show it either");
 }
 
 #[test]
@@ -72,11 +72,19 @@ fn the_run_says_which_answer_is_right() {
         let mut session = open(&STORY.replace(r#""seed":4"#, &format!(r#""seed":{seed}"#)));
         apply(&mut session, Command::RunTo(Time(160_000)));
         apply(&mut session, Command::Answer(9));
-        assert_eq!(session.story().expect("it waits").state, StoryPhase::Asks, "there is no tenth");
+        assert_eq!(
+            session.story().view().expect("it waits").state,
+            StoryPhase::Asks,
+            "there is no tenth"
+        );
         apply(&mut session, Command::Answer(chosen));
         play(&mut session);
-        assert_eq!(session.moment().time, Time(180_000), "it stops when the run has answered");
-        let question = session.story().and_then(|mut story| story.steps.pop()?.question);
+        assert_eq!(
+            session.timeline().moment().time,
+            Time(180_000),
+            "it stops when the run has answered"
+        );
+        let question = session.story().view().and_then(|mut story| story.steps.pop()?.question);
         let question = question.expect("the step is still shown");
         assert_eq!(question.chosen, Some(chosen));
         assert_eq!(question.outcome, Some((right, "Three votes are a majority.".into())));
@@ -93,25 +101,29 @@ fn a_run_that_plays_through_waits_until_each_step_is_read() {
     apply(&mut session, Command::Play);
     let duration = play(&mut session);
     assert!(duration >= 4_000, "two of three steps are held for two seconds each: {duration} ms");
-    assert_eq!(session.moment().time, Time(250_000), "a story ends with its last step");
-    assert_eq!(session.story().expect("it is over").state, StoryPhase::Ended);
+    assert_eq!(session.timeline().moment().time, Time(250_000), "a story ends with its last step");
+    assert_eq!(session.story().view().expect("it is over").state, StoryPhase::Ended);
     apply(&mut session, Command::Play);
     session.tick(1_000.0);
-    assert!(session.moment().time > Time(250_000), "playing on leaves the story");
+    assert!(session.timeline().moment().time > Time(250_000), "playing on leaves the story");
 }
 
 #[test]
 fn an_intervention_leaves_the_story_and_there_is_a_way_back() {
     let mut session = open(STORY);
     apply(&mut session, Command::RunTo(Time(155_000)));
-    let before = session.scene();
+    let before = describe::scene(session.timeline());
     apply(&mut session, Command::Intervene(Input::Crash { node: NodeId(3) }));
-    assert_eq!(session.story().expect("it is there").state, StoryPhase::Left(true));
+    assert_eq!(session.story().view().expect("it is there").state, StoryPhase::Left(true));
     apply(&mut session, Command::Play);
     session.tick(200.0);
     apply(&mut session, Command::ReturnToStory);
-    assert_eq!((session.scene(), session.branches().len()), (before, 2), "the branch stays");
-    assert_eq!(session.story().expect("it goes on").state, StoryPhase::Continues);
+    assert_eq!(
+        (describe::scene(session.timeline()), describe::branches(session.timeline()).len()),
+        (before, 2),
+        "the branch stays"
+    );
+    assert_eq!(session.story().view().expect("it goes on").state, StoryPhase::Continues);
 }
 
 #[test]
@@ -119,7 +131,7 @@ fn an_exercise_is_done_when_the_run_says_so_and_a_link_proves_it() {
     let mut session = open(STORY);
     apply(&mut session, Command::RunTo(Time(250_000)));
     let done = |session: &Session| {
-        let exercise = session.story().and_then(|mut story| story.steps.pop()?.exercise);
+        let exercise = session.story().view().and_then(|mut story| story.steps.pop()?.exercise);
         exercise.expect("it is the last step").done
     };
     assert!(!done(&session));
@@ -129,7 +141,7 @@ fn an_exercise_is_done_when_the_run_says_so_and_a_link_proves_it() {
     apply(&mut session, Command::Play);
     play(&mut session);
     assert!(done(&session), "a client has waited for 100 ms");
-    let link = open(&session.scenario().to_json());
+    let link = open(&saved::scenario(session.timeline()).to_json());
     assert!(done(&link), "the link shows it");
 }
 
@@ -142,7 +154,7 @@ fn at_exercise(rules: &str) -> Session {
 }
 
 fn state(session: &Session) -> Option<TaskState> {
-    session.task().map(|task| task.state)
+    session.story().task().map(|task| task.state)
 }
 
 #[test]
@@ -153,14 +165,14 @@ fn a_task_is_watched_until_it_is_decided_with_and_without_motion() {
         let mut attempt = |inputs: Vec<Input>| {
             apply(&mut session, Command::Play);
             apply(&mut session, Command::InterveneAll(inputs));
-            assert!(!session.playing(), "time stands still");
+            assert!(!session.playback().playing(), "time stands still");
             apply(&mut session, Command::Play);
-            while session.playing() {
+            while session.playback().playing() {
                 assert_eq!(state(&session), Some(TaskState::Watching));
                 tick(&mut session);
             }
-            let task = session.task().expect("it is set");
-            (task.state, task.explanation, task.hint, session.moment().time.0)
+            let task = session.story().task().expect("it is set");
+            (task.state, task.explanation, task.hint, session.timeline().moment().time.0)
         };
         let crash = |node| Input::Crash { node: NodeId(node) };
         let reason = "No client has waited 100 ms for an answer.".into();
@@ -180,7 +192,7 @@ fn a_task_stays_when_the_reader_goes_back_as_far_as_it_starts() {
     apply(&mut session, Command::SeekTime(Time(190_000)));
     assert_eq!(state(&session), Some(TaskState::Open));
     apply(&mut session, Command::Intervene(Input::Pause { node: NodeId(3) }));
-    let task = session.task().expect("it is set");
+    let task = session.story().task().expect("it is set");
     assert_eq!(task.state, TaskState::Failed);
     assert!(task.explanation.starts_with("The task does not allow this: n4"), "{task:?}");
 }
@@ -189,10 +201,10 @@ fn a_task_stays_when_the_reader_goes_back_as_far_as_it_starts() {
 fn a_link_to_a_moment_does_not_ask_what_came_before_it() {
     let mut session = open(STORY);
     apply(&mut session, Command::RunTo(Time(200_000)));
-    assert_eq!(session.moment().time, Time(200_000));
-    let link = open(&session.scenario().to_json());
-    assert_eq!(link.moment().time, Time(200_000));
-    assert_eq!(link.story().expect("it is there").state, StoryPhase::Continues);
+    assert_eq!(session.timeline().moment().time, Time(200_000));
+    let link = open(&saved::scenario(session.timeline()).to_json());
+    assert_eq!(link.timeline().moment().time, Time(200_000));
+    assert_eq!(link.story().view().expect("it is there").state, StoryPhase::Continues);
 }
 
 #[test]

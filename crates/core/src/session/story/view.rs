@@ -1,11 +1,11 @@
 //! What the page shows of a story.
 
+use super::Story;
 use super::progress::{AnswerState, StoryProgress};
 use crate::Scenario;
 use crate::base::panels_and_rows::LibraryRow;
 use crate::catalogue::words::{say, translated};
 use crate::scenario::story::{Question, Step};
-use crate::session::Session;
 use crate::sources::library;
 use faultline_kernel::Time;
 
@@ -157,25 +157,30 @@ impl StoryProgress {
     }
 }
 
-impl Session {
+impl Story<'_> {
     /// The story, if the scenario has one.
     #[must_use]
-    pub fn story(&self) -> Option<StoryView> {
+    pub fn view(self) -> Option<StoryView> {
         let view = || {
-            let (step, state) = (self.current_step(), self.story_state());
-            self.story.view(&self.scenario, step, self.interventions(), state)
+            let (step, state) = (self.current_step(), self.phase());
+            self.reader.progress.view(
+                self.timeline.opened_scenario(),
+                step,
+                self.interventions(),
+                state,
+            )
         };
-        self.has_story().then(view)
+        self.is_told().then(view)
     }
 
-    pub(super) fn story_state(&self) -> StoryPhase {
+    pub(in crate::session) fn phase(self) -> StoryPhase {
         if self.waits_for_answer() {
             StoryPhase::Asks
-        } else if !self.follows_story() {
-            StoryPhase::Left(self.branch_run().id != 0)
+        } else if !self.is_followed() {
+            StoryPhase::Left(self.timeline.branch_run().id != 0)
         } else {
-            match self.story_end() {
-                Some(end) if self.cursor.time < end => StoryPhase::Continues,
+            match self.end() {
+                Some(end) if self.timeline.now() < end => StoryPhase::Continues,
                 Some(_) => StoryPhase::Ended,
                 None => StoryPhase::Left(false),
             }

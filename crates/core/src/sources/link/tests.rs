@@ -1,5 +1,6 @@
 use super::*;
 use crate::base::scene::Moment;
+use crate::saved;
 
 #[test]
 fn a_link_without_a_scene_opens_a_run_in_which_nothing_is_prepared() {
@@ -96,9 +97,9 @@ fn a_link_of_an_older_version_opens_though_it_has_knobs_that_were_removed() {
     assert_eq!((old.runs_by(), today.runs_by()), (Some(today.version), None));
     let mut session = crate::Session::open(old).expect("it opens");
     while session.work(100_000) {}
-    let said = session.notice().expect("it says that the link is old");
+    let said = session.timeline().notice().expect("it says that the link is old");
     assert!(said.contains("version 1") && said.contains(&today.version.to_string()), "{said}");
-    let kept = session.scenario();
+    let kept = saved::scenario(session.timeline());
     assert_eq!((kept.version, kept.config), (today.version, [("active".to_owned(), 3)].into()));
     let refused = |version, knob| decode(&written(version, knob)).expect_err("it is wrong");
     for (version, knob) in [(1, "sails"), (today.version, "search")] {

@@ -73,7 +73,7 @@ fn perfect_result(tour: Tour, index: usize) -> StoryResult {
     let story = tour.play(index).unwrap_or_else(|it| panic!("{} {index}: {it}", tour.id));
     let mut session = at_step(&story, 0);
     let run_to = |session: &mut Session, time| {
-        if session.moment().time < time {
+        if session.timeline().moment().time < time {
             session.apply(Command::RunTo(time)).unwrap();
             settle(session);
         }

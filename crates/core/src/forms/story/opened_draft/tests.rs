@@ -1,6 +1,7 @@
 //! Drafts as the form editor has stored them.
 
 use super::*;
+use crate::saved;
 use crate::session::story::tests::{STORY, open};
 use serde_json::{Value, json};
 
@@ -61,7 +62,7 @@ fn what_is_missing_is_named() {
 
 #[test]
 fn every_text_of_an_unfinished_story_is_in_the_scenario() {
-    let run = open(STORY).scenario();
+    let run = saved::scenario(open(STORY).timeline());
     let whole = json!(run)["steps"].take();
     assert!(opened(run.clone(), &whole).unfinished.is_none());
     let unfinished: [fn(&mut Value); 6] = [

@@ -1,7 +1,8 @@
 //! Long tasks show where they are, and commands can interrupt them.
 
 use super::*;
-use crate::Input;
+use crate::Session;
+use crate::{Input, describe, saved};
 use faultline_kernel::NodeId;
 
 const FAR: Time = Time(80_000_000_000);
@@ -13,14 +14,14 @@ fn plain() -> Session {
 
 /// Continues a long task, and checks that the session always shows one valid moment.
 fn watch(session: &mut Session, slices: u32) {
-    let mut before = session.moment();
+    let mut before = session.timeline().moment();
     for _ in 0..slices {
         assert!(session.work(1_000), "it is a long way");
-        let run = &session.branch_run().play.run;
-        assert_eq!(run.view().events(), session.moment().events);
-        assert_eq!(session.moment(), session.end());
-        assert!(session.moment().time > before.time);
-        before = session.moment();
+        let run = &session.timeline().branch_run().play.run;
+        assert_eq!(run.view().events(), session.timeline().moment().events);
+        assert_eq!(session.timeline().moment(), session.timeline().end());
+        assert!(session.timeline().moment().time > before.time);
+        before = session.timeline().moment();
     }
 }
 
@@ -30,23 +31,23 @@ fn a_far_time_is_reached_in_slices() {
     let time = Time(60_000_000);
     session.apply(Command::RunTo(time)).expect("it is on its way");
     session.apply(Command::Play).expect("it plays from there on");
-    assert!(session.pending() && session.moment().time < time);
+    assert!(session.timeline().pending() && session.timeline().moment().time < time);
     while session.work(1_000) {}
-    assert!(session.playing());
-    assert_eq!(session.moment().time, time);
-    assert_eq!(session.end().time, time);
+    assert!(session.playback().playing());
+    assert_eq!(session.timeline().moment().time, time);
+    assert_eq!(session.timeline().end().time, time);
     session.apply(Command::RunTo(Time(1_000_000))).expect("it is recorded");
-    assert!(!session.pending() && session.end().time == time);
+    assert!(!session.timeline().pending() && session.timeline().end().time == time);
     let mut straight = plain();
-    while straight.end().time < time {
+    while straight.timeline().end().time < time {
         straight.advance_to(time);
     }
-    assert_eq!(straight.end(), session.end());
+    assert_eq!(straight.timeline().end(), session.timeline().end());
 }
 
 #[test]
 fn the_way_to_a_far_moment_is_shown_and_ends_with_the_next_command() {
-    let far = Scenario { open_us: Some(FAR), moment: None, ..plain().scenario() };
+    let far = Scenario { open_us: Some(FAR), moment: None, ..saved::scenario(plain().timeline()) };
     let crash = Input::Crash { node: NodeId(0) };
     let linked = || Session::open(far.clone()).expect("it opens");
     let sought = || {
@@ -59,15 +60,18 @@ fn the_way_to_a_far_moment_is_shown_and_ends_with_the_next_command() {
     {
         for mut session in [linked(), sought()] {
             watch(&mut session, 5);
-            let here = session.moment();
+            let here = session.timeline().moment();
             session.apply(command.clone()).expect("it can be done");
-            assert!(!session.pending(), "{command:?}");
-            let time = session.moment().time;
+            assert!(!session.timeline().pending(), "{command:?}");
+            let time = session.timeline().moment().time;
             let stays = matches!(command, Command::Pause | Command::Intervene(_));
             assert!(if stays { time == here.time } else { time < Time(100) }, "{command:?}");
-            assert_eq!(session.scenario().inputs.len(), session.undo_stack.len());
             assert_eq!(
-                session.undo_stack.len(),
+                saved::scenario(session.timeline()).inputs.len(),
+                session.timeline.undo_stack.len()
+            );
+            assert_eq!(
+                session.timeline.undo_stack.len(),
                 usize::from(matches!(command, Command::Intervene(_)))
             );
         }
@@ -86,18 +90,18 @@ fn no_input_of_a_link_is_lost_though_a_command_comes_while_it_opens() {
     author.apply(Command::SeekTime(Time(30_000_000))).expect("a moment of it");
     author.apply(Command::Intervene(Input::Heal)).expect("it opens a branch");
     while author.work(100_000) {}
-    let whole = author.scenario();
+    let whole = saved::scenario(author.timeline());
     let mut session = Session::open(Scenario { open_us: Some(FAR), moment: None, ..whole.clone() })
         .expect("it opens");
     session.apply(Command::Start).expect("it waits");
-    assert!(session.pending());
+    assert!(session.timeline().pending());
     let mut slices = 0;
     while session.work(1_000) {
         slices += 1;
     }
     assert!(slices < 200, "the far moment is not waited for");
-    assert_eq!(session.moment().time, Time::ZERO);
-    let again = session.scenario();
+    assert_eq!(session.timeline().moment().time, Time::ZERO);
+    let again = saved::scenario(session.timeline());
     assert_eq!(again.inputs, whole.inputs);
     let of = |scenario: &Scenario| -> Vec<_> {
         scenario.branches.iter().map(|branch| (branch.at, branch.inputs.clone())).collect()
@@ -108,18 +112,21 @@ fn no_input_of_a_link_is_lost_though_a_command_comes_while_it_opens() {
 #[test]
 fn a_search_without_a_mark_ends_soon_and_says_so() {
     let mut session = plain();
-    while session.notice().is_none() {
-        assert!(session.end().time < Time(10_000_000), "it goes on and on");
+    while session.timeline().notice().is_none() {
+        assert!(session.timeline().end().time < Time(10_000_000), "it goes on and on");
         session.apply(Command::NextMark).expect("it is looked for");
         while session.work(100_000) {}
     }
     let [now, marks] = [
-        session.moment().time,
-        session.branches()[0].marks.last().map_or(Time::ZERO, |mark| mark.moment.time),
+        session.timeline().moment().time,
+        describe::branches(session.timeline())[0]
+            .marks
+            .last()
+            .map_or(Time::ZERO, |mark| mark.moment.time),
     ];
     assert_eq!(now, Time(marks.0 + MARK_SEARCH_MAX));
     let said = format!("No milestone until {} s.", words::seconds(now));
-    assert_eq!(session.notice(), Some(&*said));
+    assert_eq!(session.timeline().notice(), Some(&*said));
     session.apply(Command::Play).expect("it goes on");
-    assert_eq!(session.notice(), None);
+    assert_eq!(session.timeline().notice(), None);
 }

@@ -1,8 +1,9 @@
 //! Inputs in the past have the same result whether they are replayed at once or in slices.
 
 use super::*;
-use crate::Scenario;
-use crate::session::long_tasks::PlaybackTask;
+use crate::Session;
+use crate::session::timeline::long_tasks::LongTask;
+use crate::{Scenario, describe, saved};
 use faultline_kernel::{NodeId, Time};
 
 fn played(until: u64) -> Session {
@@ -15,7 +16,7 @@ fn played(until: u64) -> Session {
 fn play(session: &mut Session, until: u64) {
     while session.work(100_000) {}
     session.apply(Command::End).expect("there is an end");
-    while session.end().time < Time(until) {
+    while session.timeline().end().time < Time(until) {
         session.advance_to(Time(until));
     }
 }
@@ -23,9 +24,9 @@ fn play(session: &mut Session, until: u64) {
 /// Executes a command in slices of ten events, without the snapshots that it needs. Returns how
 /// many slices it took.
 fn in_slices(session: &mut Session, command: Command) -> u32 {
-    let head = session.branch_run().play.head_events();
-    session.branch_run_mut().play.run.seek(head, 0);
-    session.tasks.push_back(PlaybackTask::Execute(command));
+    let head = session.timeline().branch_run().play.head_events();
+    session.timeline.branch_run_mut().play.run.seek(head, 0);
+    session.timeline.tasks.push_back(LongTask::Execute(command));
     let mut slices = 1;
     while session.work(10) {
         slices += 1;
@@ -52,9 +53,21 @@ fn inputs_in_the_past_have_the_same_result_in_slices() {
         let slices = in_slices(&mut slow, command.clone());
         let past =
             matches!(command, Command::Intervene(_) | Command::InterveneAll(_) | Command::Redo);
-        assert_eq!(past, slices > slow.moment().events / 20, "{command:?}: {slices} slices");
-        assert_eq!(slow.scenario(), quick.scenario(), "{command:?}");
-        assert_eq!(slow.scene(), quick.scene(), "{command:?}");
+        assert_eq!(
+            past,
+            slices > slow.timeline().moment().events / 20,
+            "{command:?}: {slices} slices"
+        );
+        assert_eq!(
+            saved::scenario(slow.timeline()),
+            saved::scenario(quick.timeline()),
+            "{command:?}"
+        );
+        assert_eq!(
+            describe::scene(slow.timeline()),
+            describe::scene(quick.timeline()),
+            "{command:?}"
+        );
     }
 }
 
@@ -66,11 +79,15 @@ fn undo_and_redo_have_the_same_result_in_slices() {
         session.apply(Command::InterveneAll(both.to_vec())).expect("they run");
         play(session, 900_000);
     }
-    let acted = quick.undo_stack[0].moment.events;
+    let acted = quick.timeline.undo_stack[0].moment.events;
     for command in [Command::Undo, Command::Redo, Command::Undo] {
         quick.apply(command.clone()).expect("it can be done");
         let slices = in_slices(&mut slow, command.clone());
-        assert_eq!(slow.scenario(), quick.scenario(), "{command:?}");
+        assert_eq!(
+            saved::scenario(slow.timeline()),
+            saved::scenario(quick.timeline()),
+            "{command:?}"
+        );
         assert!(command != Command::Undo || slices > acted / 20, "{slices} slices");
         play(&mut quick, 900_000);
         play(&mut slow, 900_000);
@@ -84,32 +101,36 @@ fn commands_wait_for_a_replay() {
         session.apply(Command::SeekTime(Time(400_000))).expect("a moment of it");
     }
     let crash = |node| Command::Intervene(Input::Crash { node: NodeId(node) });
-    slow.tasks.push_back(PlaybackTask::Execute(crash(0)));
+    slow.timeline.tasks.push_back(LongTask::Execute(crash(0)));
     for command in [crash(0), crash(1), Command::StepForward, Command::Undo, crash(99)] {
         let done = quick.apply(command.clone());
         assert_eq!(done.is_err(), command == crash(99));
         if command != crash(0) {
             slow.apply(command).expect("it waits");
-            assert!(slow.pending());
+            assert!(slow.timeline().pending());
         }
     }
     while slow.work(10) {}
-    assert_eq!(slow.scenario(), quick.scenario());
-    assert!(slow.notice().is_some_and(|why| why.contains("n100")), "{:?}", slow.notice());
+    assert_eq!(saved::scenario(slow.timeline()), saved::scenario(quick.timeline()));
+    assert!(
+        slow.timeline().notice().is_some_and(|why| why.contains("n100")),
+        "{:?}",
+        slow.timeline().notice()
+    );
     for _ in 0..100 {
-        slow.tasks.push_back(PlaybackTask::Execute(Command::Pause));
+        slow.timeline.tasks.push_back(LongTask::Execute(Command::Pause));
     }
     assert!(slow.apply(Command::Pause).is_err(), "the number of waiting commands is limited");
 }
 
 #[test]
 fn play_waits_until_a_long_scenario_is_open() {
-    let scenario = Scenario { open_us: Some(Time(20_000_000)), ..played(1).scenario };
+    let scenario = Scenario { open_us: Some(Time(20_000_000)), ..played(1).timeline.scenario };
     let mut session = Session::open(scenario).expect("a plain scenario opens");
     session.apply(Command::Play).expect("it plays from there on");
-    assert!(session.pending() && session.playing());
+    assert!(session.timeline().pending() && session.playback().playing());
     session.tick(100.0);
-    assert!(session.pending() && session.moment().time < Time(20_000_000));
+    assert!(session.timeline().pending() && session.timeline().moment().time < Time(20_000_000));
     while session.work(1_000) {}
-    assert!(session.playing() && session.moment().time == Time(20_000_000));
+    assert!(session.playback().playing() && session.timeline().moment().time == Time(20_000_000));
 }

@@ -1,10 +1,11 @@
 //! Tasks that take longer than a frame: to open a long scenario, to reach a far moment, to find the
 //! next mark. They run in slices, so that the page always responds.
 
+use super::Timeline;
 use crate::base::scene::Moment;
 use crate::catalogue::words;
+use crate::session::TICK_EVENTS;
 use crate::session::run_until::StopCondition;
-use crate::session::{Session, TICK_EVENTS};
 use crate::{Command, Scenario};
 use faultline_kernel::Time;
 use faultline_sim::Progress;
@@ -15,7 +16,7 @@ const MARK_SEARCH_MAX: u64 = 2_000_000;
 
 /// A part of a long task. Its moments are stored ones: they count as the scenario does.
 #[derive(Clone, Debug)]
-pub(crate) enum PlaybackTask {
+pub(in crate::session) enum LongTask {
     /// Play a branch up to a moment.
     Record(u32, Moment),
     /// Open the branch with this index in the scenario.
@@ -35,9 +36,9 @@ pub(crate) enum PlaybackTask {
     Execute(Command),
 }
 
-impl PlaybackTask {
+impl LongTask {
     /// The tasks that open a scenario.
-    pub(crate) fn open(scenario: &Scenario) -> VecDeque<Self> {
+    pub(super) fn open(scenario: &Scenario) -> VecDeque<Self> {
         let opens = scenario.opening_moment();
         let mut tasks = VecDeque::new();
         let record = |id: u32, end: Option<Moment>| {
@@ -66,8 +67,17 @@ impl PlaybackTask {
     }
 }
 
-impl Session {
-    /// Whether there are tasks: call [`Session::work`].
+/// How a slice of the search for the next mark has ended.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(in crate::session) enum MarkSearch {
+    Found,
+    /// There is none, and the notice says so.
+    Failed,
+    Unfinished,
+}
+
+impl Timeline {
+    /// Whether there are tasks: call [`crate::Session::work`].
     #[must_use]
     pub fn pending(&self) -> bool {
         !self.tasks.is_empty()
@@ -78,91 +88,40 @@ impl Session {
         self.opening
     }
 
-    /// Whether a paused run is still being replayed up to the moment to which it has jumped. Until
-    /// it is there, the scene has the state of an earlier moment.
-    #[must_use]
-    pub fn is_catching_up(&self) -> bool {
-        !self.playing && self.tasks.iter().any(|task| matches!(task, PlaybackTask::SeekView))
+    /// Whether the view is still being replayed up to the cursor.
+    pub(in crate::session) fn is_seeking(&self) -> bool {
+        self.tasks.iter().any(|task| matches!(task, LongTask::SeekView))
     }
 
-    /// Continues the tasks for about `budget` events. Returns whether there are more.
-    pub fn work(&mut self, budget: u32) -> bool {
-        // A command that was given meanwhile counts more than the moment at which the scenario
-        // opens.
-        let has_command = self.tasks.iter().any(|task| matches!(task, PlaybackTask::Execute(_)));
-        if self.opening && has_command && !self.is_replaying_acts() {
-            self.cancel_navigation();
-        }
-        let (mut left, had_tasks) = (budget, self.pending());
-        while left > 0 {
-            let Some(task) = self.tasks.pop_front() else {
-                break;
-            };
-            let (used, finished) = self.run_task(task.clone(), left);
-            left = left.saturating_sub(used.max(1));
-            if finished {
-                self.revision += 1;
-            } else {
-                self.tasks.push_front(task);
-            }
-        }
-        let destination = self.tasks.iter().find_map(|task| match task {
-            PlaybackTask::Show(id, moment) => Some((*id, *moment)),
-            _ => None,
-        });
-        if let Some((id, moment)) = destination {
-            self.show(id, moment);
-        } else if had_tasks && !self.pending() {
-            self.mark_exercise();
-        }
-        self.pending()
+    /// Adds a task behind the others.
+    pub(in crate::session) fn add_task(&mut self, task: LongTask) {
+        self.tasks.push_back(task);
     }
 
-    /// Runs a task. Returns how many events it took, and whether it is done. A replay from a
-    /// snapshot counts as the whole budget, so that a call of `work` begins only one.
-    fn run_task(&mut self, task: PlaybackTask, budget: u32) -> (u32, bool) {
-        match task {
-            PlaybackTask::Record(id, far) => self.record(id, far, budget),
-            PlaybackTask::Fork(place) => (budget, self.fork(place, budget)),
-            PlaybackTask::Show(id, moment) => {
-                self.show(id, moment);
-                if std::mem::take(&mut self.opening) {
-                    self.verify_check_value();
-                }
-                (budget, true)
-            }
-            PlaybackTask::SeekView => {
-                (budget, self.branch_run_mut().play.run.continue_seek(budget))
-            }
-            PlaybackTask::FindMark(until) => self.find_mark(until, budget),
-            PlaybackTask::FindCondition(condition, until) => {
-                self.find_condition(&condition, until, budget)
-            }
-            PlaybackTask::Arrive => {
-                self.arrive_at_stop();
-                (1, true)
-            }
-            PlaybackTask::Execute(command) => (budget, self.execute_when_ready(command, budget)),
-        }
+    /// Takes the task that is due.
+    pub(in crate::session) fn take_task(&mut self) -> Option<LongTask> {
+        self.tasks.pop_front()
     }
 
-    /// Returns whether the command is done or has failed.
-    fn execute_when_ready(&mut self, command: Command, budget: u32) -> bool {
-        if !self.prepare(&command, budget) {
-            return false;
-        }
-        if command.cancels_navigation() {
-            self.cancel_navigation();
-        }
-        if let Err(error) = self.execute(command) {
-            self.notice = Some(error.to_string());
-        }
-        true
+    /// Makes a task that is not finished the next one again.
+    pub(in crate::session) fn put_task_back(&mut self, task: LongTask) {
+        self.tasks.push_front(task);
     }
 
-    /// Plays a branch on to `far`, step by step: it must end exactly there.
-    fn record(&mut self, id: u32, far: Moment, budget: u32) -> (u32, bool) {
-        let time_limit = self.time_limit();
+    /// Replays about `budget` events of the view. Returns whether it is at the cursor.
+    pub(in crate::session) fn continue_seek(&mut self, budget: u32) -> bool {
+        self.branch_run_mut().play.run.continue_seek(budget)
+    }
+
+    /// Plays a branch on to `far`, step by step: it must end exactly there, or at `time_limit`.
+    /// Returns how many events it took, and whether it is done.
+    pub(in crate::session) fn record(
+        &mut self,
+        id: u32,
+        far: Moment,
+        time_limit: Time,
+        budget: u32,
+    ) -> (u32, bool) {
         let capacity = self.event_capacity_left();
         let Some(branch_run) = self.branch_runs.iter_mut().find(|branch_run| branch_run.id == id)
         else {
@@ -197,44 +156,18 @@ impl Session {
     }
 
     /// Goes to a time. What was not played yet is played first, in slices.
-    pub(super) fn run_to(&mut self, time: Time) {
-        self.skip_story_until(time);
+    pub(in crate::session) fn run_to(&mut self, time: Time, time_limit: Time) {
         let (id, far) = (self.branch_run().id, Moment { events: u32::MAX, time });
-        let beyond = self.end().time < time.min(self.time_limit());
-        if beyond && !self.record(id, far, TICK_EVENTS).1 {
-            self.tasks.push_back(PlaybackTask::Record(id, far));
-            self.tasks.push_back(PlaybackTask::Show(id, far));
+        let beyond = self.end().time < time.min(time_limit);
+        if beyond && !self.record(id, far, time_limit, TICK_EVENTS).1 {
+            self.tasks.push_back(LongTask::Record(id, far));
+            self.tasks.push_back(LongTask::Show(id, far));
         }
         self.show(id, far);
     }
 
-    /// Whether a scenario that is being opened has inputs of the user that were not repeated yet.
-    /// None of them may be lost. The inputs that its file plans are not affected by a new one
-    /// before them.
-    pub(super) fn is_replaying_acts(&self) -> bool {
-        let has_more = |id: u32| {
-            self.branch_index(id).is_some_and(|place| {
-                let run = &self.branch_runs[place].play.run;
-                run.inputs()[run.inputs_done()..].iter().any(|input| input.after.is_some())
-            })
-        };
-        self.opening
-            && self.tasks.iter().any(|task| match task {
-                PlaybackTask::Fork(_) => true,
-                PlaybackTask::Record(id, _) => has_more(*id),
-                _ => false,
-            })
-    }
-
-    /// Ends a search or the way to another moment. The replay of the view and waiting commands go
-    /// on.
-    pub(super) fn cancel_navigation(&mut self) {
-        self.tasks.retain(|task| matches!(task, PlaybackTask::SeekView | PlaybackTask::Execute(_)));
-        self.opening = false;
-    }
-
     /// Opens a branch of the scenario. Returns whether that is done or impossible.
-    fn fork(&mut self, place: usize, budget: u32) -> bool {
+    pub(in crate::session) fn fork(&mut self, place: usize, budget: u32) -> bool {
         let Some(branch) = self.scenario.branches.get(place) else {
             return true;
         };
@@ -268,6 +201,25 @@ impl Session {
         true
     }
 
+    /// Shows the nearest moment to the one that the tasks lead to, if they lead to one.
+    pub(in crate::session) fn approach_destination(&mut self) {
+        let destination = self.tasks.iter().find_map(|task| match task {
+            LongTask::Show(id, moment) => Some((*id, *moment)),
+            _ => None,
+        });
+        if let Some((id, moment)) = destination {
+            self.show(id, moment);
+        }
+    }
+
+    /// Shows the moment that the tasks have led to. Afterwards the scenario is open.
+    pub(in crate::session) fn arrive(&mut self, id: u32, moment: Moment) {
+        self.show(id, moment);
+        if std::mem::take(&mut self.opening) {
+            self.verify_check_value();
+        }
+    }
+
     /// Shows a moment of a branch, or the nearest one that was played.
     fn show(&mut self, id: u32, moment: Moment) {
         self.current = self.branch_index(id).unwrap_or(self.current);
@@ -287,23 +239,14 @@ impl Session {
         }
     }
 
-    pub(super) fn next_mark(&mut self) {
-        self.playing = false;
-        let events = self.cursor.events;
-        let marks = self.branch_run().marks();
-        let next = marks.iter().find(|(_, mark)| mark.moment.events > events);
-        if let Some(moment) = next.map(|(_, mark)| mark.moment) {
-            self.go(moment);
-            return self.settle_on_step();
-        }
-        let end = self.end();
-        self.go(end);
+    /// Begins to play on to the next mark, but not beyond `time_limit`.
+    pub(in crate::session) fn search_mark(&mut self, time_limit: Time) {
         let until = Time(self.cursor.time.0.saturating_add(MARK_SEARCH_MAX));
-        let until = until.min(self.time_limit());
-        self.tasks.push_back(PlaybackTask::FindMark(until));
+        self.tasks.push_back(LongTask::FindMark(until.min(time_limit)));
     }
 
-    fn find_mark(&mut self, until: Time, budget: u32) -> (u32, bool) {
+    /// Continues that search for about `budget` events. Also returns how many it took.
+    pub(in crate::session) fn find_mark(&mut self, until: Time, budget: u32) -> (u32, MarkSearch) {
         let capacity = self.event_capacity_left();
         let branch_run = self.branch_run_mut();
         let marks = branch_run.marks().len();
@@ -313,10 +256,7 @@ impl Session {
             let found = branch_run.marks().len() > marks;
             if found || used >= budget {
                 self.cursor = branch_run.moment_after(branch_run.play.head_events());
-                if found {
-                    self.settle_on_step();
-                }
-                return (used, found);
+                return (used, if found { MarkSearch::Found } else { MarkSearch::Unfinished });
             }
             let may_grow = branch_run.play.head_events() - first < capacity;
             let progress = if may_grow { branch_run.advance(until, 1) } else { Progress::Full };
@@ -329,7 +269,7 @@ impl Session {
                     let (id, until) = words::about_moment(ids, self.cursor.time, scale);
                     self.notice = Some(words::say(id, &[until]));
                 }
-                return (used, true);
+                return (used, MarkSearch::Failed);
             }
         }
     }

@@ -37,20 +37,20 @@ const SPEED_MAX: f64 = 2.0;
 
 /// What the speed depends on at one moment.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct TempoContext {
+pub(in crate::session) struct TempoContext {
     /// The average latency of a message, in virtual seconds.
-    pub(crate) latency: f64,
+    pub(super) latency: f64,
     /// The messages in flight.
-    pub(crate) traffic: TrafficLevel,
+    pub(super) traffic: TrafficLevel,
     /// The virtual seconds until the next event; `None` if there is none.
-    pub(crate) next: Option<f64>,
+    pub(super) next: Option<f64>,
     /// The virtual seconds until the last stretch of a timer begins, and the length of that.
-    pub(crate) timeout: Option<[f64; 2]>,
+    pub(super) timeout: Option<[f64; 2]>,
 }
 
 /// The messages in flight at one moment.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum TrafficLevel {
+pub(super) enum TrafficLevel {
     /// No message.
     Idle,
     /// Only messages that are repeated all the time, such as heartbeats.
@@ -61,8 +61,8 @@ pub(crate) enum TrafficLevel {
 
 /// Turns the time of the user into virtual time.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct PlaybackClock {
-    pub(crate) tempo: Tempo,
+pub(super) struct PlaybackClock {
+    pub(super) tempo: Tempo,
     /// The speed now, in virtual seconds per second.
     speed: f64,
     /// The speed for the current time without messages; 0 while there are some.
@@ -91,30 +91,30 @@ struct SinceAction {
 
 impl PlaybackClock {
     /// The speed now, in virtual seconds per second.
-    pub(crate) fn speed(&self) -> f64 {
+    pub(super) fn speed(&self) -> f64 {
         self.speed
     }
 
     /// Whether it is passing over a time in which nothing matters.
-    pub(crate) fn is_skipping(&self) -> bool {
+    pub(super) fn is_skipping(&self) -> bool {
         self.is_skipping
     }
 
     /// Starts afresh, after an action or at a step: every kind of decision is new again.
-    pub(crate) fn begin_anew(&mut self) {
+    pub(super) fn begin_anew(&mut self) {
         self.since_action = SinceAction { is_silent: true, ..SinceAction::default() };
         (self.rest, self.docking) = (0.0, 0.0);
     }
 
     /// Waits while a message or a request docks.
-    pub(crate) fn wait_for_docking(&mut self) {
+    pub(super) fn wait_for_docking(&mut self) {
         if self.since_action.docking_seconds < DOCKING_SECONDS_MAX {
             self.docking = DOCKING_SECONDS;
         }
     }
 
     /// Rests at a decision, unless there has been one of its kind.
-    pub(crate) fn rest_at(&mut self, kind: (EventKind, u8)) {
+    pub(super) fn rest_at(&mut self, kind: (EventKind, u8)) {
         if !self.since_action.decisions.contains(&kind) {
             self.since_action.decisions.push(kind);
             self.rest = REST_SECONDS;
@@ -122,18 +122,18 @@ impl PlaybackClock {
     }
 
     /// Starts afresh at an action that is played back, and rests for so many seconds at least.
-    pub(crate) fn rest_at_action(&mut self, seconds: f64) {
+    pub(super) fn rest_at_action(&mut self, seconds: f64) {
         self.begin_anew();
         self.rest = seconds;
     }
 
     /// Whether the next timer that runs out is given time.
-    pub(crate) fn watches_timers(&self) -> bool {
+    pub(super) fn watches_timers(&self) -> bool {
         self.since_action.timeouts < TIMEOUTS_MAX
     }
 
     /// The virtual seconds that pass in `elapsed` seconds.
-    pub(crate) fn advance(&mut self, elapsed: f64, around: TempoContext) -> f64 {
+    pub(super) fn advance(&mut self, elapsed: f64, around: TempoContext) -> f64 {
         self.is_skipping = false;
         let factor = match self.tempo {
             Tempo::Fixed(speed) => {

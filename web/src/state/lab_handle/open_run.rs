@@ -1,0 +1,36 @@
+//! A session together with what only the page displays of it.
+
+use crate::base::lab::{NodeId, Session};
+use faultline_lab::DisplayState;
+
+/// A run that the page shows, or keeps for later. What is displayed of it stays with it.
+pub(crate) struct OpenRun {
+    pub(super) session: Session,
+    pub(super) display: DisplayState,
+    /// How often the selection has changed.
+    selections: u64,
+}
+
+impl OpenRun {
+    /// A run of the reader's own, in which nothing is selected.
+    pub(crate) fn new(session: Session) -> Self {
+        Self { session, display: DisplayState::default(), selections: 0 }
+    }
+
+    /// Notes that the run comes from someone else's link.
+    pub(crate) fn mark_received(&mut self) {
+        self.display.mark_received(self.session.timeline());
+    }
+
+    /// Selects a node. One that does not exist counts as none.
+    pub(super) fn select(&mut self, node: Option<NodeId>) {
+        let node = node.filter(|node| node.index() < self.session.timeline().nodes());
+        self.selections += u64::from(node != self.display.selected);
+        self.display.selected = node;
+    }
+
+    /// A number that grows when the session or the selection has changed.
+    pub(super) fn revision(&self) -> u64 {
+        self.session.revision() + self.selections
+    }
+}
