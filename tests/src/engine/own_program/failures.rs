@@ -4,7 +4,7 @@ use super::nodes::{FAILURE_LINE, LOG_LINE, SEND_LINE};
 use super::{apply, host, open, played, read, scenario, text_of};
 use faultline_lab::code::{self, Fault, Validity};
 use faultline_lab::picture::Point;
-use faultline_lab::{Command, Condition, Input, Session, Span, describe, drawing};
+use faultline_lab::{Command, Condition, DisplayState, Input, Session, Span, describe, drawing};
 
 #[test]
 fn errors_nonsense_and_floods_crash_the_node_with_their_reason() {
@@ -83,6 +83,7 @@ fn a_service_does_not_answer_itself() {
 fn drawn(session: &Session) -> String {
     drawing::Still::of_session(
         session,
+        &DisplayState::default(),
         faultline_lab::picture::Figures::ALL,
         Point::new(940.0, 563.0),
     )

@@ -157,9 +157,13 @@ fn the_picture_shows_who_lacks_a_message_and_never_an_id_of_the_lab() {
             apply(&mut session, Command::SeekTime(Time(2_900_000)));
         }
         for size in [Point::new(940.0, 563.0), Point::new(390.0, 476.0)] {
-            let drawn =
-                drawing::Still::of_session(&session, faultline_lab::picture::Figures::ALL, size)
-                    .svg(drawing::Theme::Light.into());
+            let drawn = drawing::Still::of_session(
+                &session,
+                &DisplayState::default(),
+                faultline_lab::picture::Figures::ALL,
+                size,
+            )
+            .svg(drawing::Theme::Light.into());
             assert!(drawn.contains(words) && drawn.contains(">n0<"), "{drawn}");
             assert!(!drawn.contains(">n3<") && !drawn.contains("code-"), "{drawn}");
         }
