@@ -131,7 +131,7 @@ impl Player {
     pub(crate) fn tell(&mut self, text: String, on: &[NodeId]) {
         // A story may stop between the events of one instant, so the step comes a little later.
         self.now += SHORT_PAUSE;
-        self.story.steps.push(Step { at_us: self.now, text, question: None, exercise: None });
+        self.story.steps.push(Step::new(self.now, text));
         self.pointers.push(on.to_vec());
     }
 

@@ -10,7 +10,7 @@ const SLICE_EVENTS: u32 = 100_000;
 
 /// Warns if the scenario asks for an unknown view.
 pub(crate) fn of_view(scenario: &Scenario) -> Result<(), CliError> {
-    if !scenario.is_swarm() && scenario.staging.has_focus() {
+    if !scenario.is_swarm() && scenario.has_focus() {
         describe::view_warning(Session::open(scenario.clone())?.timeline())
             .inspect(|text| print_to_stderr(text));
     }
@@ -32,7 +32,7 @@ pub(crate) fn of_targets(
 ) -> Result<(), CliError> {
     let mut session = None;
     for (index, step) in scenario.steps.iter().enumerate() {
-        if !is_wanted(step.at_us) || scenario.pointer(index).is_none() {
+        if !is_wanted(step.at_us) || step.point.is_none() {
             continue;
         }
         let later = scenario.steps[index + 1..].iter().take_while(|it| it.at_us == step.at_us);
@@ -48,7 +48,7 @@ pub(crate) fn of_targets(
             // Of several steps at one time, a session shows the picture of the last.
             count => {
                 let mut shorter = scenario.clone();
-                shorter.steps.drain(index + 1..=index + count);
+                shorter.remove_steps(index + 1..=index + count);
                 describe::target_warnings(&story_at(&shorter, step.at_us)?, size)
             }
         };

@@ -108,8 +108,7 @@ impl World {
             | Input::Duplication { .. }
             | Input::Latency { .. }
             | Input::Disk { .. }
-            | Input::Load { .. }
-            | Input::Override(_) => true,
+            | Input::Load { .. } => true,
         }
     }
 

@@ -1,7 +1,7 @@
 //! The picture of every step of every story can be read, on a laptop, in a frame and on a phone.
 
 use crate::parallel::on_all_cores;
-use crate::support::library_scenarios::scenarios;
+use crate::support::library_scenarios::{scenarios, without_steps};
 use crate::support::random_commands::{apply, open};
 use faultline_kernel::{NodeId, Time};
 use faultline_lab::picture::{Colour, Mark, Paint, Picture, Point, Rect, Shape, Subject};
@@ -218,7 +218,7 @@ fn top_line_flaws(picture: &Picture) -> Vec<String> {
 
 /// The run of a scenario without its story, which would wait for a reader.
 fn without_story(scenario: &Scenario) -> Session {
-    open(&Scenario { steps: Vec::new(), ..scenario.clone() })
+    open(&without_steps(scenario.clone()))
 }
 
 pub(super) fn go_to(session: &mut Session, time: Time) {

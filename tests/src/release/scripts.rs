@@ -69,7 +69,8 @@ fn run_and_story(scenario: &Scenario) -> Observed {
     let steps = || scenario.steps.iter();
     let answers = steps().filter_map(|step| Some(run.right_answer(step.question.as_ref()?)));
     let tasks = steps().filter_map(|step| step.exercise.as_ref());
-    let tasks = tasks.map(|task| json!({ "goal": task.goal, "moves": task.interventions_max }));
+    let tasks =
+        tasks.map(|task| json!({ "goal": task.goal.bare(), "moves": task.interventions_max }));
     let stored: Value = serde_json::from_str(&scenario.to_json())?;
     let stored_steps = stored["steps"].as_array().into_iter().flatten();
     let moves = stored_steps.filter(|step| step["your_move"].is_string());

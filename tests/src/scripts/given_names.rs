@@ -89,7 +89,8 @@ fn leftovers(story: &Scenario) -> BTreeSet<String> {
     let names = NAMES.map(String::from).into_iter().chain((1..).map(|it| format!("X{it}")));
     json["names"] = ids.iter().cloned().zip(names).collect();
     let mut scenario = Scenario::from_value(&json).expect("it is sound");
-    let steps = std::mem::take(&mut scenario.steps);
+    let steps = scenario.steps.clone();
+    scenario.remove_steps(..);
     // A name that the story gives may also be that of a site or a value.
     let mut nodes = (0..).map(NodeId);
     former.retain(|_| nodes.next().is_some_and(|node| story.staging.name(node).is_none()));

@@ -42,3 +42,9 @@ pub(crate) fn golden_path(id: &str) -> PathBuf {
     let sources = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../crates/protocols/src");
     sources.join(protocol).join("scenarios").join(format!("{scene}.log"))
 }
+
+/// A scenario without its steps, in the view of its story.
+pub(crate) fn without_steps(mut scenario: Scenario) -> Scenario {
+    scenario.remove_steps(..);
+    scenario
+}

@@ -323,7 +323,8 @@ fn other_run(LowerViewProps { lab, beside, .. }: &LowerViewProps) -> Option<LabH
             Some(lab.read(|session| comparison::with_settings_of(session, earlier)))
         })
         .or_else(|| lab.read(comparison::other_branch))?;
-    let scenario = Scenario { steps: Vec::new(), moment: None, open_us: None, ..scenario };
+    let mut scenario = Scenario { moment: None, open_us: None, ..scenario };
+    scenario.remove_steps(..);
     Session::open(scenario).ok().map(OpenRun::new).map(LabHandle::new)
 }
 

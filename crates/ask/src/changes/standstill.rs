@@ -82,8 +82,9 @@ impl StandstillSearch {
         let served = first_progress(cluster, &original, PROMPT)?;
         let stuck = text!("ask-change-stuck", time = span(STANDSTILL));
         let goes_on = text!("ask-change-original-goes-on", time = span(served.since(CALM)));
-        let mut steps = tell(self.plan, cluster, &mut changed, page(CALM + STANDSTILL, stuck))?;
-        tell(self.plan, cluster, &mut original, page(served, goes_on.clone()))?;
+        let mut steps =
+            tell(self.plan, cluster, &mut changed, Step::new(CALM + STANDSTILL, stuck))?;
+        tell(self.plan, cluster, &mut original, Step::new(served, goes_on.clone()))?;
         steps.push(goes_on);
         Some(Finding {
             steps,
@@ -169,10 +170,6 @@ fn first_progress(cluster: &Cluster, scenario: &Scenario, within: Span) -> Optio
     })
 }
 
-fn page(at_us: Time, text: String) -> Step {
-    Step { at_us, text, question: None, exercise: None }
-}
-
 /// Makes a scenario a story that ends with this page, and returns what happens in it: the faults,
 /// and after each of them the first note of each kind that matters.
 fn tell(
@@ -197,11 +194,11 @@ fn tell(
             _ => false,
         };
         if is_told {
-            pages.push(page(record.time, run.event_text(event)?));
+            pages.push(Step::new(record.time, run.event_text(event)?));
         }
     }
     let calm = text!(if cluster.only_reads { "ask-change-calm-reads" } else { "ask-change-calm" });
-    pages.insert(pages.partition_point(|it| it.at_us < CALM), page(CALM, calm));
+    pages.insert(pages.partition_point(|it| it.at_us < CALM), Step::new(CALM, calm));
     pages.push(last);
     pages.dedup_by(|later, earlier| {
         let is_same_moment = later.at_us == earlier.at_us;
@@ -211,6 +208,6 @@ fn tell(
         is_same_moment
     });
     let texts = pages.iter().map(|page| page.text.clone()).collect();
-    scenario.steps = [vec![page(Time::ZERO, scenario.summary.clone())], pages].concat();
+    scenario.steps = [vec![Step::new(Time::ZERO, scenario.summary.clone())], pages].concat();
     Some(texts)
 }

@@ -57,12 +57,10 @@ impl Diagram {
             Ask::Cut => ("cut", self.cut_answers(), self.explain_cut()),
         };
         let step = |at_us, id: &str, question| Step {
-            at_us,
-            text: plain(&[id, topic].concat()),
             question,
-            exercise: None,
+            ..Step::new(at_us, plain(&[id, topic].concat()))
         };
-        let question = Question { text: ask.text(), answers, because };
+        let question = Question { text: ask.text(), known_as: String::new(), answers, because };
         scenario.steps = vec![
             step(Self::START, "diagram-given-", Some(question)),
             step(self.end(), "diagram-rule-", None),
@@ -107,7 +105,7 @@ impl Diagram {
         };
         let answer = |entries: &Vec<u64>| {
             let condition = self.field_at(event, clock.id(), field_value(entries)?.as_str());
-            Some(PossibleOutcome { text: written(entries, clock), condition })
+            Some(PossibleOutcome::new(written(entries, clock), condition))
         };
         let answers: Option<Vec<_>> = candidates.iter().map(answer).collect();
         answers.ok_or_else(|| Error::new(plain("diagram-error-long-vector")))
@@ -120,8 +118,9 @@ impl Diagram {
                 &[("one", first.name.as_str().into()), ("other", second.name.as_str().into())],
             ),
             condition: self.field_at(second, "past", &first.name),
+            ..PossibleOutcome::default()
         };
-        let neither = PossibleOutcome { text: plain("diagram-option-concurrent"), condition: None };
+        let neither = PossibleOutcome::new(plain("diagram-option-concurrent"), None);
         vec![before(one, other), before(other, one), neither]
     }
 
@@ -129,8 +128,8 @@ impl Diagram {
         let (role, nodes) = (Some("beyond-cut".to_owned()), Some(1));
         let condition = Some(Expectation { role, nodes, ..Expectation::at(self.end()) });
         vec![
-            PossibleOutcome { text: plain("diagram-yes"), condition: None },
-            PossibleOutcome { text: plain("diagram-no"), condition },
+            PossibleOutcome::new(plain("diagram-yes"), None),
+            PossibleOutcome::new(plain("diagram-no"), condition),
         ]
     }
 }

@@ -4,9 +4,7 @@ use super::replay::{Replay, STEP, STEP_END, WRITE, time_of};
 use super::texts::say;
 use crate::catalogue::protocol_catalogue;
 use crate::run::event_text::EventFormatter;
-use crate::scenario::staging::StepStaging;
 use crate::scenario::story::STEPS_MAX;
-use crate::scenario::story::task_rules::TaskRules;
 use crate::{Error, Exercise, Goal, HeadlessRun, Input, Scenario, Step};
 use faultline_kernel::{Span, Time};
 use faultline_sim::{EventKind, Record, ScheduledInput};
@@ -125,35 +123,31 @@ fn step_text(run: &HeadlessRun, begin: Time, interrupts_write: bool, violation: 
     events.filter_map(sentence).collect::<Vec<_>>().join(" ")
 }
 
-fn page(at_us: Time, text: String) -> Step {
-    Step { at_us, text, question: None, exercise: None }
-}
-
 fn first_page(scenario: &Scenario, id: &str) -> Step {
-    page(Time::ZERO + STEP_END, say(id, &[("rules", (&*scenario.summary).into())]))
+    Step::new(Time::ZERO + STEP_END, say(id, &[("rules", (&*scenario.summary).into())]))
 }
 
 fn story(scenario: &Scenario, steps: &[CounterStep]) -> Scenario {
     let mut pages = vec![first_page(scenario, "explore-story")];
     let told = &steps[steps.len().saturating_sub(STEPS_MAX - 1)..];
-    pages.extend(told.iter().map(|step| page(step.at, step.text.clone())));
+    pages.extend(told.iter().map(|step| Step::new(step.at, step.text.clone())));
     Scenario { steps: pages, ..scenario.clone() }
 }
 
 fn puzzle(solved: &Scenario, task: &str, id: &str, steps: &[CounterStep]) -> Scenario {
     let goal = Goal { broken: Some(id.to_owned()), ..Goal::default() };
-    let task = Exercise { text: task.to_owned(), interventions_max: None, goal };
     let mut puzzle = solved.clone();
     puzzle.inputs.retain(|input| input.at == Time::ZERO);
-    puzzle.steps = vec![Step { exercise: Some(task), ..first_page(solved, "explore-puzzle") }];
     let first = steps.first().map_or("", |step| &step.text);
     let arguments = [("steps", steps.len().into()), ("first", first.into())];
-    let task = TaskRules {
+    let task = Exercise {
+        text: task.to_owned(),
+        goal,
         using: PUZZLE_INPUTS.map(str::to_owned).into(),
         hint: say("explore-puzzle-hint", &arguments),
         shows: say("explore-puzzle-solved", &arguments),
-        ..TaskRules::default()
+        ..Exercise::default()
     };
-    puzzle.stage_steps(vec![StepStaging { task, ..StepStaging::default() }]);
+    puzzle.steps = vec![Step { exercise: Some(task), ..first_page(solved, "explore-puzzle") }];
     puzzle
 }

@@ -376,12 +376,7 @@ mod tests {
         let (frames, end) = film(&scenario, FilmPart::FromHere);
         assert!((RUN_MS..2 * RUN_MS).contains(&length(&frames)) && end == FilmProgress::Ended);
         let text = "word ".repeat(5_000);
-        let step = |at| crate::Step {
-            at_us: Time(at),
-            text: text.clone(),
-            question: None,
-            exercise: None,
-        };
+        let step = |at| crate::Step::new(Time(at), text.clone());
         scenario.steps = (1..20).map(step).collect();
         let (frames, end) = film(&scenario, FilmPart::WholeStory);
         assert_eq!((length(&frames), end), (FILM_MS_MAX, FilmProgress::Cut));

@@ -142,7 +142,8 @@ impl<'a> Direction<'a> {
         let Some((story, StoryPosition::Step(step))) = self.story.zip(self.position()) else {
             return false;
         };
-        let mut kinds = story.staging_of(step).into_iter().flat_map(|it| &it.task.using);
+        let exercise = story.steps.get(step).and_then(|step| step.exercise.as_ref());
+        let mut kinds = exercise.into_iter().flat_map(|exercise| &exercise.using);
         story.has_open_task(step)
             && kinds.any(|it| matches!(it.as_str(), "drop" | "duplicate" | "deliver" | "delay"))
     }
@@ -154,16 +155,20 @@ impl<'a> Direction<'a> {
         }
         let next = |time| self.steps().partition_point(|step| step.at_us < time);
         let step = self.story_time.map(next).or(self.task);
-        let staging = self.story.zip(step).and_then(|(story, step)| story.staging_of(step));
-        Hidden(staging.map_or(&self.scenario.staging.hide, |staging| &staging.hide))
+        Hidden(self.hidden_by(step))
+    }
+
+    /// The parts that the step with this index hides, or else those that the scenario does.
+    fn hidden_by(self, step: Option<usize>) -> &'a [String] {
+        match step.and_then(|index| self.steps().get(index)) {
+            Some(step) if !step.hide.is_empty() => &step.hide,
+            _ => &self.scenario.staging.hide,
+        }
     }
 
     /// The parts that each step hides, or else those that the scenario does.
     fn hidden_by_steps(self) -> impl Iterator<Item = &'a [String]> + Clone {
-        (0..self.steps().len().max(1)).map(move |step| {
-            let staging = self.story.and_then(|story| story.staging_of(step));
-            &staging.map_or(&self.scenario.staging.hide, |staging| &staging.hide)[..]
-        })
+        (0..self.steps().len().max(1)).map(move |step| self.hidden_by(Some(step)))
     }
 
     /// The nodes that have lanes in a sequence diagram, if any step keeps only some.

@@ -15,7 +15,7 @@ pub fn carried(session: &Session) -> Scenario {
 
 /// The same for any inputs in the place of that branch.
 pub(super) fn without_story(session: &Session, mut run: Scenario) -> Scenario {
-    let mut staging = run.staging.without_steps();
+    let mut staging = run.staging.without_script();
     staging.subject = run.view_and_subject().1;
     let view = session.story().focus();
     (if view == sequence::VIEW { "" } else { view }).clone_into(&mut staging.focus);

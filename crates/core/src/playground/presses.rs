@@ -66,10 +66,7 @@ impl RunAt<'_> {
                 return latest(Note).filter(|_| is_unseen).and_then(text);
             }
             // What has happened to a message is in the picture only for an instant.
-            Input::Drop { .. }
-            | Input::Duplicate { .. }
-            | Input::Deliver { .. }
-            | Input::Delay { .. }
+            Input::Drop { .. } | Input::Duplicate { .. } | Input::Delay { .. }
                 if !self.play.network().holding() =>
             {
                 return text(first);

@@ -49,7 +49,7 @@ pub fn is_same_story(one: &Scenario, other: &Scenario) -> bool {
 /// A digest of all words of a story and of how it is shown. No result is stored under it.
 pub fn edition(scenario: &Scenario) -> String {
     let mut told = scenario.clone();
-    told.staging.drop_known_as_of_steps();
+    told.drop_known_as_of_steps();
     short(&[of_keys(&written(&told), &TELLING_KEYS)])
 }
 

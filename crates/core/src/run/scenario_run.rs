@@ -74,7 +74,7 @@ impl ScenarioRun {
             time_scale: hooks_of(&scenario.protocol)
                 .map_or(TimeScale::Seconds, |hooks| (hooks.time_scale)(scenario)),
             log_index: RefCell::default(),
-            names: Rc::new((scenario.staging.without_steps(), OnceCell::new())),
+            names: Rc::new((scenario.staging.without_script(), OnceCell::new())),
         })
     }
 

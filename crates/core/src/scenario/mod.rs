@@ -28,7 +28,7 @@ pub(crate) mod staging;
 pub(crate) mod start;
 pub(crate) mod story;
 pub(crate) mod swarm_validation;
-pub(crate) mod written;
+mod written;
 
 use crate::Error;
 use crate::base::scene::Moment;
@@ -128,7 +128,7 @@ pub struct Scenario {
     pub steps: Vec<Step>,
     /// What is expected to come true.
     pub expect: Vec<Expectation>,
-    /// What its steps point at, what its nodes are called and where they stand.
+    /// Its view, what its nodes are called and where they stand.
     pub staging: Staging,
     /// For the protocol `code`: what its nodes run.
     pub program: String,
@@ -275,7 +275,6 @@ impl Scenario {
     /// Removes the steps and the expectations, but keeps the script.
     pub(crate) fn remove_story(&mut self) {
         self.steps.clear();
-        self.stage_steps(Vec::new());
         self.expect.clear();
     }
 
@@ -389,10 +388,8 @@ impl Scenario {
 
     /// Makes each step point at its nodes, unless it has none or too many.
     pub fn point_at_nodes(&mut self, steps: &[Vec<faultline_kernel::NodeId>]) {
-        let staging = |nodes: &Vec<_>| staging::StepStaging {
-            point: story::pointer::Pointer::at_nodes(nodes),
-            ..Default::default()
-        };
-        self.stage_steps(steps.iter().map(staging).collect());
+        for (step, nodes) in self.steps.iter_mut().zip(steps) {
+            step.point = story::pointer::Pointer::at_nodes(nodes);
+        }
     }
 }

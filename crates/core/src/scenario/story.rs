@@ -13,7 +13,9 @@ use crate::{Error, Scenario};
 use exercise::Exercise;
 use faultline_kernel::{ProtocolInfo, Time};
 use faultline_picture::{HIDDEN_BRIEF, HIDDEN_FIELD, HIDDEN_LABEL, HIDDEN_MESSAGE, KEPT_LANE};
-use serde::{Deserialize, Serialize};
+use pointer::Pointer;
+use serde::{Deserialize, Deserializer, Serialize};
+use std::ops::RangeBounds;
 
 /// How many steps a story may have.
 pub(crate) const STEPS_MAX: usize = 200;
@@ -24,13 +26,31 @@ const HIDDEN_MAX: usize = 64;
 const WORDS_CHARS_MAX: usize = 48;
 
 /// A step of a story: what there is to say about a moment.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Step {
     /// The moment. The run stops there until the reader goes on.
     pub at_us: Time,
     /// What happened, and why.
     pub text: String,
+    /// What it points at in the picture.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub point: Option<Pointer>,
+    /// The id of its own view, which is empty for the usual one.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "read_focus")]
+    pub focus: Option<String>,
+    /// What its picture and the way to it leave out.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub hide: Vec<String>,
+    /// What the button that goes on from it says, unless that is the usual word.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub button: Option<String>,
+    /// The text that asks the reader to perform the next action of the script.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub your_move: Option<String>,
+    /// See [`Scenario::story_begin`]. It counts only in the first step.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub begin_us: Option<Time>,
     /// What the reader is asked before the run goes on.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub question: Option<Question>,
@@ -40,11 +60,14 @@ pub struct Step {
 }
 
 /// A question about what happens next. The run answers it: the right answer is written nowhere.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Question {
     /// The question.
     pub text: String,
+    /// The text by which stored results know it; empty if that is its own.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub known_as: String,
     /// The answers on offer.
     pub answers: Vec<PossibleOutcome>,
     /// Why it is so, shown when the run has answered.
@@ -52,14 +75,33 @@ pub struct Question {
 }
 
 /// An answer on offer.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct PossibleOutcome {
     /// The answer.
     pub text: String,
+    /// The text by which stored results know it; empty if that is its own.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub known_as: String,
     /// It is right if this comes true. Without it, it is right if no other answer is.
     #[serde(rename = "if", default, skip_serializing_if = "Option::is_none")]
     pub condition: Option<Expectation>,
+    /// What is said to a reader who chooses it when it is wrong.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub mistake: Option<String>,
+}
+
+/// The id of a view may be written in any case.
+fn read_focus<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<String>, D::Error> {
+    Ok(Option::<String>::deserialize(deserializer)?.map(|id| id.to_ascii_lowercase()))
+}
+
+impl PossibleOutcome {
+    /// An answer that is right if the condition comes true.
+    #[must_use]
+    pub fn new(text: String, condition: Option<Expectation>) -> Self {
+        Self { text, condition, ..Self::default() }
+    }
 }
 
 impl Question {
@@ -115,6 +157,43 @@ impl Question {
 }
 
 impl Step {
+    /// A step that has only a text.
+    #[must_use]
+    pub fn new(at_us: Time, text: String) -> Self {
+        Self { at_us, text, ..Self::default() }
+    }
+
+    /// The same moment, text, question and task, without presentation, feedback or further rules.
+    pub(crate) fn bare(&self) -> Self {
+        let answer =
+            |it: &PossibleOutcome| PossibleOutcome::new(it.text.clone(), it.condition.clone());
+        let question = self.question.as_ref().map(|question| Question {
+            text: question.text.clone(),
+            known_as: String::new(),
+            answers: question.answers.iter().map(answer).collect(),
+            because: question.because.clone(),
+        });
+        let exercise = self.exercise.as_ref().map(|exercise| Exercise {
+            text: exercise.text.clone(),
+            interventions_max: exercise.interventions_max,
+            goal: exercise.goal.bare(),
+            ..Exercise::default()
+        });
+        Self { question, exercise, ..Self::new(self.at_us, self.text.clone()) }
+    }
+
+    /// Leaves out what it cannot have at its time, in a run with so many nodes.
+    pub(crate) fn fit(&mut self, members: usize) {
+        self.point = self.point.take().and_then(|point| point.among(members));
+        self.begin_us.take_if(|begin| *begin > self.at_us);
+        if let Some(Exercise { start_us, goal, .. }) = &mut self.exercise {
+            start_us.take_if(|start| *start > self.at_us);
+            goal.down = goal.down.map(|down| down.min(members));
+            goal.up.retain(|node| node.index() < members);
+            goal.up.truncate(members);
+        }
+    }
+
     /// The last moment that it is about: its own, or that at which its question is decided.
     pub(crate) fn last_moment(&self) -> Time {
         self.at_us.max(self.question.as_ref().map(Question::decided_at).unwrap_or_default())
@@ -128,11 +207,49 @@ impl Scenario {
         self.steps.last().map(Step::last_moment)
     }
 
+    /// When its story begins, if what happens before that is set-up, which pictures leave out.
+    /// Unlike `open_us`, this stays the same in a link to a later moment.
+    #[must_use]
+    pub fn story_begin(&self) -> Option<Time> {
+        self.steps.first()?.begin_us
+    }
+
+    /// What the step with this index points at.
+    #[must_use]
+    pub fn pointer(&self, step: usize) -> Option<&Pointer> {
+        self.steps.get(step)?.point.as_ref()
+    }
+
+    /// Removes the steps with these indices. The view stays the same, although the meaning of an
+    /// empty focus depends on whether any step points.
+    pub fn remove_steps(&mut self, range: impl RangeBounds<usize>) {
+        let view = self.view_and_subject().0.to_owned();
+        self.steps.drain(range);
+        if self.view_and_subject().0 != view {
+            self.staging.focus = self.focus_for(&view);
+        }
+    }
+
+    /// Whether another scenario has the same steps, as far as [`Step::bare`] keeps them.
+    pub(crate) fn has_steps_of(&self, other: &Self) -> bool {
+        self.steps.iter().map(Step::bare).eq(other.steps.iter().map(Step::bare))
+    }
+
+    /// Removes `known_as` from all questions and answers.
+    pub(crate) fn drop_known_as_of_steps(&mut self) {
+        for question in self.steps.iter_mut().filter_map(|step| step.question.as_mut()) {
+            question.known_as.clear();
+            for answer in &mut question.answers {
+                answer.known_as.clear();
+            }
+        }
+    }
+
     /// Whether a step has a task whose goal is in the script. Only the last one can.
     pub(crate) fn has_open_task(&self, step: usize) -> bool {
         step + 1 == self.steps.len()
             && self.script().is_some()
-            && self.staging_of(step).is_some_and(|it| it.task.in_script)
+            && self.steps[step].exercise.as_ref().is_some_and(|exercise| exercise.goal.in_script)
     }
 }
 
@@ -150,29 +267,27 @@ pub(crate) fn check_steps(
         let next = steps.get(place + 1).map(|next| next.at_us);
         check_step(step, next, about, members).map_err(|error| error.within(place))?;
         if let Some(exercise) = &step.exercise
-            && !(scenario.has_open_task(place) && exercise.goal == exercise::Goal::default())
+            && !(scenario.has_open_task(place) && exercise.goal.bare() == exercise::Goal::default())
         {
             exercise.check(about).map_err(|error| error.within("exercise").within(place))?;
         }
-        if let Some(pointer) = scenario.pointer(place) {
+        if let Some(pointer) = &step.point {
             pointer.check(members).map_err(|error| error.within("point").within(place))?;
         }
-        let view = scenario.staging_of(place).and_then(|staging| staging.focus.as_deref());
-        if let Some(view) = view.filter(|view| !view.is_empty()) {
+        if let Some(view) = step.focus.as_deref().filter(|view| !view.is_empty()) {
             check_line(view, NAME_CHARS_MAX)
                 .map_err(|error| error.within("focus").within(place))?;
         }
-        let hidden = scenario.staging_of(place).map_or(&[][..], |staging| &staging.hide);
-        check_hidden(hidden).map_err(|error| error.within("hide").within(place))?;
-        if let Some(words) = scenario.staging_of(place).and_then(|it| it.button.as_deref()) {
+        check_hidden(&step.hide).map_err(|error| error.within("hide").within(place))?;
+        if let Some(words) = &step.button {
             check_line(words, WORDS_CHARS_MAX)
                 .map_err(|error| error.within("button").within(place))?;
         }
-        if scenario.staging_of(place).is_some_and(|it| it.begin_us > Some(step.at_us)) {
+        if step.begin_us > Some(step.at_us) {
             return Err(Error::new("it is after the step").within("begin_us").within(place));
         }
-        if let Some((staging, exercise)) = scenario.staging_of(place).zip(step.exercise.as_ref()) {
-            let checked = staging.task.check(&exercise.goal, step.at_us, members);
+        if let Some(exercise) = &step.exercise {
+            let checked = exercise.check_rules(step.at_us, members);
             checked.map_err(|error| error.within("exercise").within(place))?;
         }
     }

@@ -48,7 +48,7 @@ pub(crate) fn check(scenario: &Scenario, protocol: &ProtocolEntry) -> Result<(),
         .within(*key));
     }
     for (place, step) in scenario.steps.iter().enumerate() {
-        if scenario.pointer(place).is_some() {
+        if step.point.is_some() {
             let error = Error::new("the steps of a swarm cannot point");
             return Err(error.within("point").within(place).within("steps"));
         }

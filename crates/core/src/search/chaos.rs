@@ -96,7 +96,7 @@ pub fn chaos_with(
         check: None,
         steps: Vec::new(),
         expect: Vec::new(),
-        staging: scenario.staging.without_steps(),
+        staging: scenario.staging.without_script(),
         ..scenario.clone()
     })
 }

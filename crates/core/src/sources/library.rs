@@ -248,7 +248,7 @@ pub(crate) fn is_unchanged_library_scenario(given: &Scenario) -> bool {
         return true;
     }
     // Links of earlier releases have no `known_as`.
-    original.staging.drop_known_as_of_steps();
+    original.drop_known_as_of_steps();
     original == *given
 }
 

@@ -250,7 +250,6 @@ impl SwarmSession {
         if let Some(changed) = self.changed_at() {
             scenario.library_id.clear();
             scenario.steps.retain(|step| step.at_us < changed);
-            scenario.staging.drop_steps_from(changed);
         }
         scenario
     }

@@ -46,7 +46,7 @@ impl Source {
             told.steps.last().map(|it| it.at_us),
             told.inputs.last().map(|it| it.at),
         ];
-        let is_whole_story = told.steps == opened.steps;
+        let is_whole_story = told.has_steps_of(opened);
         let played = if is_whole_story { Time::ZERO } else { session.timeline().end().time };
         let played_until = last_times.into_iter().flatten().fold(played, Time::max);
         let end = played_until.max(shown.head_time()) + MARGIN;

@@ -97,7 +97,7 @@ pub(crate) fn framed(
     for text in closing {
         let at_us = Time(run.steps.last().map_or(0, |step| step.at_us.0 + 1));
         run.until_us = run.until_us.map(|until| until.max(at_us));
-        run.steps.push(Step { at_us, text, question: None, exercise: None });
+        run.steps.push(Step::new(at_us, text));
     }
     run.checked()
 }

@@ -11,7 +11,7 @@ use serde_json::json;
 /// A moment of a story in one of the views of its protocol.
 pub(super) fn view_at(protocol: &str, story: &str, view: &str, time_us: u64) -> Picture {
     let mut scenario = faultline_lab::library_scenario(protocol, story).expect("it is there");
-    scenario.steps.clear();
+    scenario.remove_steps(..);
     let mut session = open(&scenario);
     session.set_focus(view);
     go_to(&mut session, Time(time_us));

@@ -2,6 +2,7 @@
 
 use super::paxos::focused_at;
 use crate::library::pictures::{go_to, outlines, picture_at};
+use crate::support::library_scenarios::without_steps;
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
 use faultline_lab::picture::Figures;
@@ -83,7 +84,7 @@ fn the_tables_have_the_levels_of_charts_and_the_units_of_bars() {
     ];
     for (protocol, story, start, end) in rows {
         let scenario = faultline_lab::library_scenario(protocol, story).expect("it is there");
-        let mut session = open(&Scenario { steps: Vec::new(), ..scenario });
+        let mut session = open(&without_steps(scenario));
         go_to(&mut session, Time(400_000));
         let table: Vec<String> =
             describe::figure_table(&session, &DisplayState::default(), Figures::ALL)

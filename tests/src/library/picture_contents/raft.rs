@@ -294,7 +294,7 @@ fn a_leader_without_a_majority_has_stepped_down_until_it_hears_of_another() {
 #[test]
 fn a_leader_keeps_its_bar_however_often_another_server_asks_for_votes() {
     let mut scenario = library_scenario("raft", "removed-asks-first").expect("it is there");
-    scenario.steps.clear();
+    scenario.remove_steps(..);
     let mut session = open(&scenario);
     go_to(&mut session, Time(60_000_000));
     let picture = describe::picture(&session, Point::new(900.0, 520.0));

@@ -2,10 +2,11 @@
 
 use super::other_runs::changed;
 use crate::library::pictures::{go_to, picture_at, texts};
+use crate::support::library_scenarios::without_steps;
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
 use faultline_lab::picture::{Colour, Picture, Point, Shape, Subject};
-use faultline_lab::{Scenario, describe, library_scenario, saved};
+use faultline_lab::{describe, library_scenario, saved};
 
 fn of_node(picture: &Picture, number: u32) -> Vec<&str> {
     texts(picture, |it| it == Subject::InFigure(NodeId(number - 1)))
@@ -112,7 +113,7 @@ fn the_copies_of_a_piece_are_counted_without_the_seed() {
 #[test]
 fn the_overview_of_a_balancer_has_the_waiting_times() {
     let scenario = library_scenario("balancer", "one-slow").expect("it is there");
-    let mut session = open(&Scenario { steps: Vec::new(), ..scenario });
+    let mut session = open(&without_steps(scenario));
     go_to(&mut session, Time(1_000_000));
     let mut has = |focus, start| {
         session.set_focus(focus);

@@ -3,7 +3,7 @@
 use super::retelling::{act, captions, drawn, shows_same_run, wait};
 use crate::library::pictures::go_to;
 use crate::library::tours::{scripts, tours};
-use crate::support::library_scenarios::sampled_scenarios;
+use crate::support::library_scenarios::{sampled_scenarios, without_steps};
 use crate::support::random_commands::{open, sandbox};
 use faultline_kernel::{NodeId, Time};
 use faultline_lab::drawing::{StoryViewKind, Theme};
@@ -54,7 +54,7 @@ fn a_lost_write_is_told_from_the_page_from_a_link_and_from_a_file() {
     assert!(!drawn(&story, StoryViewKind::Graph).contains("OK up to 1"), "it crosses the wall");
     let linked = link::decode(&saved::fragment(session.timeline())).expect("it is a link");
     assert_eq!(retold_scenario(&linked).expect("it plays").steps, story.steps);
-    tells(&open(&Scenario { steps: Vec::new(), ..story }), &parts);
+    tells(&open(&without_steps(story)), &parts);
 }
 
 #[test]

@@ -49,8 +49,8 @@ pub fn steps_as_json(scenario: &Scenario, medium: Medium) -> Result<String, Erro
         let step = scenario.steps.get(index);
         let answers = step.iter().flat_map(|step| &step.question).flat_map(|it| &it.answers);
         let position = [("step", (index + 1).into()), ("count", count.into())];
-        let button = scenario.staging_of(index).and_then(|staging| staging.button.as_deref());
-        let your_move = scenario.staging_of(index).and_then(|staging| staging.your_move.as_ref());
+        let button = step.and_then(|step| step.button.as_deref());
+        let your_move = step.and_then(|step| step.your_move.as_ref());
         json!({
             "timeUs": step.map(|step| step.at_us),
             "letter": format!("({})", letters(index)),

@@ -176,7 +176,7 @@ impl StoryDrawing {
         let later =
             (step..self.scenario.steps.len()).take_while(|it| self.shares_time(*it)).count();
         if later > 0 {
-            scenario.steps.drain(step + 1..=step + later);
+            scenario.remove_steps(step + 1..=step + later);
         }
         let player = StoryPlayer::open_story(&scenario)?;
         if let StoryPlayer::Run(session) = &player

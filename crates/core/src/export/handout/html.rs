@@ -131,12 +131,13 @@ pub(super) fn answers(
         let right = format!("<p><b>{}</b></p>\n", answer(question, right));
         html += &entry([asked, right, paragraphs("", &question.because)].concat());
     }
-    let task = step.exercise.as_ref().zip(scenario.staging_of(place).map(|it| &it.task));
-    if let Some((exercise, task)) = task.filter(|it| it.1.hint.len() + it.1.shows.len() > 0) {
+    if let Some(exercise) = &step.exercise
+        && !(exercise.hint.is_empty() && exercise.shows.is_empty())
+    {
         let asked = paragraphs(&number, &exercise.text);
-        let heading = (!task.hint.is_empty()).then(|| lead("export-hint", &[]));
-        let hint = paragraphs(&heading.unwrap_or_default(), &task.hint);
-        html += &entry([asked, hint, paragraphs("", &task.shows)].concat());
+        let heading = (!exercise.hint.is_empty()).then(|| lead("export-hint", &[]));
+        let hint = paragraphs(&heading.unwrap_or_default(), &exercise.hint);
+        html += &entry([asked, hint, paragraphs("", &exercise.shows)].concat());
     }
     html
 }

@@ -2,7 +2,7 @@
 
 use crate::catalogue::words::say;
 use crate::forms::settings;
-use crate::scenario::migrations::story_draft::{StagedStep, StoryDraft};
+use crate::scenario::migrations::story_draft::StoryDraft;
 use crate::scenario::story::{Question, Step};
 use crate::session::Session;
 use crate::{Error, Scenario};
@@ -15,13 +15,12 @@ use faultline_kernel::Time;
 pub(super) fn with_story(
     session: &Session,
     draft: &StoryDraft,
-    mut staged: Vec<StagedStep>,
+    mut steps: Vec<Step>,
 ) -> Result<Scenario, Error> {
     let StoryDraft { title, summary, .. } = draft;
-    for (step, staging) in &mut staged {
-        staging.fit(step.at_us, session.timeline().nodes());
+    for step in &mut steps {
+        step.fit(session.timeline().nodes());
     }
-    let (mut steps, stagings): (Vec<Step>, _) = staged.into_iter().unzip();
     let empty = |text: &str| text.trim().is_empty();
     let unwritten = steps.iter().position(|step| {
         let question = step.question.as_ref();
@@ -75,7 +74,6 @@ pub(super) fn with_story(
         open_us: first.map(|first| draft.open_us.map_or(first, |open| open.min(first))),
         ..run
     };
-    scenario.stage_steps(stagings);
     scenario.staging.script.clear();
     // What an empty focus means depends on whether steps point, so the view is kept explicitly.
     let (shown, _) = session.timeline().opened_scenario().view_and_subject();

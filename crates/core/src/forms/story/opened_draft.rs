@@ -3,7 +3,8 @@
 use super::finished::with_story;
 use super::unfinished::readable_steps;
 use crate::forms::settings;
-use crate::scenario::migrations::story_draft::{StagedStep, StoryDraft};
+use crate::scenario::migrations::story_draft::StoryDraft;
+use crate::scenario::story::Step;
 use crate::session::Session;
 use crate::{Error, Scenario};
 
@@ -27,9 +28,9 @@ pub fn open_draft(run: Scenario, draft: &StoryDraft) -> Result<OpenedDraft, Erro
     let mut session = Session::open(run)?;
     // Until a long run is open, it shows its trunk and not the branch of the story.
     while session.work(u32::MAX) {}
-    let steps = draft.steps();
+    let steps = &draft.steps;
     let mut in_order = steps.clone();
-    in_order.sort_by_key(|(step, _)| step.at_us);
+    in_order.sort_by_key(|step| step.at_us);
     let (scenario, unfinished) = match with_story(&session, draft, in_order.clone()) {
         Ok(scenario) => (scenario, None),
         Err(missing) => {
@@ -41,13 +42,13 @@ pub fn open_draft(run: Scenario, draft: &StoryDraft) -> Result<OpenedDraft, Erro
         scenario,
         unfinished,
         has_other_settings: knows_settings && !has_settings_of_story(&session, &draft.settings),
-        step_of_other_branch: step_of_other_branch(&session, &steps),
+        step_of_other_branch: step_of_other_branch(&session, steps),
     })
 }
 
 /// An author who went back and intervened opened a branch without the later interventions, while
 /// all steps stayed.
-fn step_of_other_branch(session: &Session, steps: &[StagedStep]) -> Option<usize> {
+fn step_of_other_branch(session: &Session, steps: &[Step]) -> Option<usize> {
     let (mut child, mut left_out) = (session.timeline().branch_run(), Vec::new());
     for branch in session.timeline().branch_runs().iter().rev() {
         if branch.id == child.parent && branch.id != child.id {
@@ -57,7 +58,7 @@ fn step_of_other_branch(session: &Session, steps: &[StagedStep]) -> Option<usize
         }
     }
     let first = left_out.into_iter().min()?;
-    steps.iter().position(|(step, _)| step.last_moment() >= first)
+    steps.iter().position(|step| step.last_moment() >= first)
 }
 
 /// The settings on which it depends whether a story fits this run.

@@ -1,24 +1,17 @@
 //! Makes a story of a draft that is not finished: whatever was written is in the scenario.
 
-use crate::scenario::migrations::story_draft::StagedStep;
 use crate::scenario::story::{Question, Step};
 use crate::session::Session;
 use faultline_kernel::Time;
 
 /// As much of a story as there is, from steps in order of time. Empty steps and tasks are left out,
 /// and a question that the run cannot answer becomes a part of the text of its step.
-pub(super) fn readable_steps(session: &Session, mut steps: Vec<StagedStep>) -> Vec<StagedStep> {
-    let next_times: Vec<Time> = steps.iter().skip(1).map(|(step, _)| step.at_us).collect();
-    for (index, (step, staging)) in steps.iter_mut().enumerate() {
+pub(super) fn readable_steps(session: &Session, mut steps: Vec<Step>) -> Vec<Step> {
+    let next_times: Vec<Time> = steps.iter().skip(1).map(|step| step.at_us).collect();
+    for (index, step) in steps.iter_mut().enumerate() {
         make_readable(session, step, next_times.get(index).copied());
-        if step.question.is_none() {
-            (staging.known_as, staging.mistakes) = Default::default();
-        }
-        if step.exercise.is_none() {
-            staging.task = Default::default();
-        }
     }
-    steps.retain(|(step, _)| !is_empty(&step.text));
+    steps.retain(|step| !is_empty(&step.text));
     steps
 }
 

@@ -87,7 +87,6 @@ fn explained(text: &dyn Fn() -> String, with_reason: bool) -> Statement {
 /// Puts the captions together. Each has at most one reason, and none is repeated. A run in which
 /// nothing has happened has one step at its `end`.
 pub(super) fn steps(play: &ScenarioRun, drafts: Vec<Draft>, end: Time) -> Vec<Step> {
-    let step = |at_us, text| Step { at_us, text, question: None, exercise: None };
     let (mut steps, mut reasons) = (Vec::new(), Vec::new());
     for draft in drafts {
         let (mut text, earlier_reasons) = (String::new(), reasons.len());
@@ -103,10 +102,10 @@ pub(super) fn steps(play: &ScenarioRun, drafts: Vec<Draft>, end: Time) -> Vec<St
             let count = Phrase::default().with("count", draft.left_out);
             append(&mut text, &message(play, "told-left-out", &count).unwrap_or_default());
         }
-        steps.push(step(draft.time, text));
+        steps.push(Step::new(draft.time, text));
     }
     if steps.is_empty() {
-        steps.push(step(end, say(play, "told", &Phrase::new("beginning"))));
+        steps.push(Step::new(end, say(play, "told", &Phrase::new("beginning"))));
     }
     steps
 }

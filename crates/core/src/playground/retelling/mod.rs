@@ -9,7 +9,6 @@ mod situations;
 
 use super::wording::message;
 use crate::catalogue::words::{say, translated};
-use crate::scenario::staging::StepStaging;
 use crate::scenario::story::STEPS_MAX;
 use crate::sources::library::protocol_title;
 use crate::{Command, Error, Moment, Scenario, Session, Step};
@@ -50,20 +49,18 @@ pub fn retold(session: &Session) -> Result<Scenario, Error> {
         let earlier = timeline.branch_run().moment_after(event).time;
         make_way(&mut kept, &mut new, time, earlier < time);
     }
-    let focus = kept.last().and_then(|(_, staging)| staging.focus.clone());
-    let staging = StepStaging { focus, ..StepStaging::default() };
-    let all = kept.into_iter().chain(new.into_iter().map(|step| (step, staging.clone())));
-    let (steps, mut stagings): (Vec<Step>, Vec<StepStaging>) = all.unzip();
+    let focus = kept.last().and_then(|step| step.focus.clone());
+    let mut steps = kept;
+    steps.extend(new.into_iter().map(|step| Step { focus: focus.clone(), ..step }));
     let first = steps.first().map(|step| step.at_us);
-    if let Some(staging) = stagings.first_mut() {
-        staging.begin_us = story.story_begin().min(first);
+    if let Some(step) = steps.first_mut() {
+        step.begin_us = story.story_begin().min(first);
     }
     let (view, subject) = story.view_and_subject();
     let view = view.to_owned();
     story.open_us = left.and(story.open_us).min(first);
     story.remove_descriptions();
     story.steps = steps;
-    story.stage_steps(stagings);
     (story.staging.focus, story.staging.subject) = (story.focus_for(&view), subject);
     (story.staging.is_retold, story.staging.is_in_tour) = (true, false);
     story.inputs = story.planned_inputs(&timeline.branch_run().play.run, u32::MAX)?;
@@ -131,45 +128,43 @@ fn departure(session: &Session) -> Option<(u32, Time)> {
 
 /// The steps up to the time at which the reader left. What is asked about a later time is left
 /// out, because the run now goes another way.
-fn steps_until(story: &Scenario, time: Time) -> Vec<(Step, StepStaging)> {
+fn steps_until(story: &Scenario, time: Time) -> Vec<Step> {
     let count = story.steps.partition_point(|step| step.at_us <= time);
-    let staged = |index: usize| {
+    let kept = |index: usize| {
         let mut step = story.steps[index].clone();
-        let mut staging = story.staging_of(index).cloned().unwrap_or_default();
-        if staging.your_move.take().is_some_and(|request| request == step.text) {
+        if step.your_move.take().is_some_and(|request| request == step.text) {
             step.text.clear();
         }
-        if step.question.take_if(|question| question.decided_at() > time).is_some() {
-            staging.known_as.clear();
-            staging.mistakes.clear();
-        }
+        step.question.take_if(|question| question.decided_at() > time);
         if index + 1 == count {
-            (step.exercise, staging.task, staging.button) = Default::default();
+            (step.exercise, step.button) = (None, None);
         }
         let is_empty = step.text.is_empty() && step.question.is_none() && step.exercise.is_none();
-        (!is_empty).then_some((step, staging))
+        (!is_empty).then_some(step)
     };
-    (0..count).filter_map(staged).collect()
+    (0..count).filter_map(kept).collect()
 }
 
 /// A step shows all events of its time, so one at the time of the reader's action would show that
 /// action too. It moves back a microsecond if it `can_move`, and otherwise tells the action itself.
-fn make_way(kept: &mut [(Step, StepStaging)], new: &mut Vec<Step>, time: Time, can_move: bool) {
-    let first = kept.partition_point(|(step, _)| step.at_us < time);
+fn make_way(kept: &mut [Step], new: &mut Vec<Step>, time: Time, can_move: bool) {
+    let first = kept.partition_point(|step| step.at_us < time);
     if can_move {
         let earlier = Time(time.0 - 1);
-        for (step, staging) in kept {
+        for step in kept {
             step.at_us = step.at_us.min(earlier);
-            staging.task.start_us = staging.task.start_us.min(Some(earlier));
+            if let Some(exercise) = &mut step.exercise {
+                exercise.start_us = exercise.start_us.min(Some(earlier));
+            }
             let answers = step.question.iter_mut().flat_map(|question| &mut question.answers);
             for condition in answers.filter_map(|answer| answer.condition.as_mut()) {
                 condition.at_us = condition.at_us.min(earlier);
             }
         }
-    } else if let Some((step, staging)) = kept[first..].last_mut()
+    } else if let Some(step) = kept[first..].last_mut()
         && new.first().is_some_and(|action| action.at_us == time)
     {
         step.text = [translated(&step.text), &new.remove(0).text].join("\n\n");
-        *staging = StepStaging { focus: staging.focus.take(), ..StepStaging::default() };
+        *step = Step { focus: step.focus.take(), ..step.bare() };
     }
 }

@@ -2,9 +2,7 @@
 
 use crate::Error;
 use crate::base::read_json::read_json;
-use crate::scenario::staging::StepStaging;
 use crate::scenario::story::Step;
-use crate::scenario::written::WrittenStep;
 use faultline_kernel::Time;
 use serde::{Deserialize, Serialize};
 
@@ -19,7 +17,7 @@ pub struct StoryDraft {
     /// Its title.
     pub title: String,
     pub(crate) summary: String,
-    steps: Vec<WrittenStep>,
+    pub(crate) steps: Vec<Step>,
     /// The settings of the run for which the steps were written, if they are known.
     #[serde(default)]
     pub(crate) settings: String,
@@ -27,8 +25,6 @@ pub struct StoryDraft {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) open_us: Option<Time>,
 }
-
-pub(crate) type StagedStep = (Step, StepStaging);
 
 impl StoryDraft {
     /// Reads a stored draft.
@@ -43,10 +39,5 @@ impl StoryDraft {
     #[must_use]
     pub fn to_json(&self) -> String {
         serde_json::to_string(self).expect("texts and numbers can be written")
-    }
-
-    /// Its steps, in the order in which they are stored.
-    pub(crate) fn steps(&self) -> Vec<StagedStep> {
-        self.steps.iter().cloned().map(WrittenStep::split).collect()
     }
 }

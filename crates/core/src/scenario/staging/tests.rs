@@ -75,6 +75,7 @@ fn what_is_wrong_is_named() {
         ("/places", json!({ "n1": [0, 1001] }), "places: n1: both numbers must be from 0 to 1000"),
         ("/places", json!({ "n1": [0] }), "a list of 1 is not a list of 2"),
         ("/moved_from", json!({ "n1": [0, 1001] }), "moved_from: n1: both numbers must be from"),
+        ("/moved_from", json!({ "n1": [0] }), "moved_from: n1: a list of 1 is not a list of 2"),
         ("/moved_from", json!({ "n6": [] }), "moved_from: n6: there is no n6"),
     ] {
         let mut wrong = written();
@@ -104,7 +105,7 @@ fn a_node_that_was_moved_is_in_the_link_and_changes_no_run() {
 #[test]
 fn the_names_of_a_swarm_are_checked_in_one_pass() {
     let mut staging = super::Staging::default();
-    staging.names.extend((1..=50_000).map(|it| (format!("n{it}"), format!("Town {it}").into())));
+    staging.names.extend((1..=50_000).map(|it| (format!("n{it}"), format!("Town {it}"))));
     assert_eq!(staging.check(50_000), Ok(()));
     staging.names.insert("n9999".into(), "Town 1".into());
     let error = staging.check(50_000).expect_err("two have one name").to_string();
@@ -115,7 +116,7 @@ fn the_names_of_a_swarm_are_checked_in_one_pass() {
 fn forms_call_nodes_by_their_names() {
     let mut scenario = staged();
     scenario.remove_descriptions();
-    scenario.staging.names.extend((1..=5).map(|it| (format!("n{it}"), format!("T{it}").into())));
+    scenario.staging.names.extend((1..=5).map(|it| (format!("n{it}"), format!("T{it}"))));
     let mut session = Session::open(scenario).expect("it is sound");
     session.apply(Command::RunTo(Time(400_000))).expect("it can be played");
     while session.work(100_000) {}

@@ -70,7 +70,7 @@ mod tests {
             let scenario = Scenario::plain(protocol, 1).expect("it exists");
             let session = Session::open(scenario).expect("it is valid");
             for (text, goal) in describe::possible_goals(session.timeline()) {
-                let exercise = Exercise { text: "Do it.".into(), interventions_max: None, goal };
+                let exercise = Exercise { text: "Do it.".into(), goal, ..Exercise::default() };
                 assert!(exercise.check(session.timeline().about()).is_ok(), "{protocol}: {text}");
             }
         }

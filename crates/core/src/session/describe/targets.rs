@@ -36,7 +36,7 @@ pub fn target_warnings(session: &Session, size: Point) -> Vec<String> {
 pub fn view_warning(timeline: &Timeline) -> Option<String> {
     let views = [timeline.opened_scenario().view_and_subject().0].into_iter();
     let is_unknown = |view: &&str| !view.is_empty() && !has_view(timeline, view);
-    let of_steps = timeline.opened_scenario().staging.views_of_steps();
+    let of_steps = timeline.opened_scenario().views_of_steps();
     let of_steps = of_steps.map(|focus| former_focuses::read_in_story(timeline.protocol(), focus));
     let wanted = views.chain(of_steps).find(is_unknown)?;
     let known: Vec<&str> =

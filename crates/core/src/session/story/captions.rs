@@ -24,7 +24,7 @@ pub fn are_shown_alone(session: &Session) -> bool {
 pub fn button(session: &Session) -> Option<String> {
     let step = (session.story().is_at_step() && session.story().is_followed())
         .then(|| session.story().current_step())?;
-    let words = session.timeline.opened_scenario().staging_of(step)?.button.as_deref()?;
+    let words = session.timeline.opened_scenario().steps.get(step)?.button.as_deref()?;
     Some(translated(words).to_owned())
 }
 

@@ -111,7 +111,9 @@ impl StoryReader {
             self.plan.take();
             self.checked.take();
         }
-        if scenario.steps != own.steps {
+        if scenario.has_steps_of(own) {
+            self.progress.steps.clone_from(&scenario.steps);
+        } else {
             let Self { plan, checked, first_slider_value, .. } =
                 std::mem::replace(self, Self::new(scenario.steps.clone()));
             (self.plan, self.checked, self.first_slider_value) =

@@ -179,7 +179,7 @@ impl<'a> Story<'a> {
     /// The text of the move, if the run is at a step that has one.
     pub(in crate::session) fn move_here(self) -> Option<&'a str> {
         let step = (self.is_at_step() && self.is_followed()).then(|| self.current_step())?;
-        self.timeline.opened_scenario().staging_of(step)?.your_move.as_deref()
+        self.timeline.opened_scenario().steps.get(step)?.your_move.as_deref()
     }
 }
 

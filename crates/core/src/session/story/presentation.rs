@@ -16,7 +16,7 @@ impl<'a> Story<'a> {
     /// The index of the current step and its view, if it has one of its own.
     pub(crate) fn view_of_step(self) -> Option<(usize, &'a str)> {
         let step = self.is_told().then(|| self.current_step())?;
-        let focus = self.timeline.opened_scenario().staging_of(step)?.focus.as_deref()?;
+        let focus = self.timeline.opened_scenario().steps.get(step)?.focus.as_deref()?;
         Some((step, former_focuses::read_in_story(self.timeline.protocol(), focus)))
     }
 

@@ -9,20 +9,16 @@ use crate::catalogue::words::{plain, say};
 use crate::run::input_sentences::input_text;
 use crate::scenario::TIME_MAX;
 use crate::scenario::story::exercise::Exercise;
-use crate::scenario::story::task_rules::TaskRules;
 use crate::session::goals::wait_left;
 use crate::session::goals::{goal_lacks, surplus_in_role};
 use crate::sources::script::feedback::Feedback;
 use faultline_kernel::{NodeId, Span, Time};
 use faultline_script::Verdict;
 use faultline_sim::{Condition, Input};
-use std::sync::LazyLock;
 
 /// For how long a run is watched after the last intervention, beyond the times that the goal names,
 /// unless the exercise has its own limit.
 const WATCHED: Span = Span::millis(3_000);
-
-static NO_RULES: LazyLock<TaskRules> = LazyLock::new(TaskRules::default);
 
 /// The exercise that the reader works on.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -93,7 +89,6 @@ pub enum TaskState {
 struct Task<'a> {
     step: usize,
     exercise: &'a Exercise,
-    rules: &'a TaskRules,
 }
 
 /// What the reader has done for a task.
@@ -127,7 +122,7 @@ impl<'a> Story<'a> {
         let (state, explanation) = match attempt {
             None => (TaskState::Open, String::new()),
             Some(_) if self.reader.progress.exercise_done => {
-                (TaskState::Done, shown(&task.rules.shows))
+                (TaskState::Done, shown(&task.exercise.shows))
             }
             Some(Attempt { forbidden: Some(input), .. }) => {
                 (TaskState::Failed, self.refusal(input))
@@ -160,14 +155,14 @@ impl<'a> Story<'a> {
             step: task.step,
             text: shown(&task.exercise.text),
             interventions_left,
-            using: task.rules.using.clone(),
-            start: task.rules.start_us,
+            using: task.exercise.using.clone(),
+            start: task.exercise.start_us,
             state,
             explanation,
             general_explanation,
             is_halfway,
             may_go_on: state == TaskState::NotYet && self.has_stages(),
-            hint: if needs_hint { shown(&task.rules.hint) } else { String::new() },
+            hint: if needs_hint { shown(&task.exercise.hint) } else { String::new() },
             is_in_script: self.timeline.opened_scenario().has_open_task(task.step),
             has_solution: self.can_show_solution(),
             shown_moves: self.reader.shows_solution.then(|| solution().unwrap_or_default()),
@@ -193,28 +188,26 @@ impl<'a> Story<'a> {
         let reached = self.timeline.branch_runs()[0].end().time;
         (current..self.reader.progress.steps.len()).find_map(|step| {
             let exercise = self.reader.progress.exercise(step)?;
-            let rules =
-                self.timeline.opened_scenario().staging_of(step).map_or(&*NO_RULES, |it| &it.task);
-            let has_gone_back = rules.start_us.is_some_and(|start| start <= now)
+            let has_gone_back = exercise.start_us.is_some_and(|start| start <= now)
                 && self.reader.progress.steps[step].at_us <= reached
                 && !self.plays_through();
-            (step == current || has_gone_back).then_some(Task { step, exercise, rules })
+            (step == current || has_gone_back).then_some(Task { step, exercise })
         })
     }
 
-    fn attempt(self, Task { step, exercise, rules }: Task<'_>) -> Option<Attempt> {
+    fn attempt(self, Task { step, exercise }: Task<'_>) -> Option<Attempt> {
         let run = &self.timeline.branch_run().play.run;
         let moves = self.readers_moves();
         let mut own = moves.iter().map(|index| (*index as u32, &run.inputs()[*index]));
         let (last, interventions) = (own.clone().map(|(_, it)| it.at).max()?, moves.len());
         let span = |time: Time| time.since(Time::ZERO);
-        let settled = last + span(rules.settle_us.unwrap_or_default());
+        let settled = last + span(exercise.goal.settle_us.unwrap_or_default());
         let usual = settled + span(exercise.goal.waiting_us.unwrap_or_default()) + WATCHED;
         let has_slider = self.plan_of_task().is_some_and(|plan| plan.slider.is_some());
         let allows = |input: &Input<_>| {
-            if has_slider { input.switches_timers() } else { rules.allows(input) }
+            if has_slider { input.switches_timers() } else { exercise.allows(input) }
         };
-        let deadline = rules.within_us.map_or(usual, |within| settled.max(last + span(within)));
+        let deadline = exercise.within_us.map_or(usual, |within| settled.max(last + span(within)));
         let verdict = self.verdict(step, last);
         Some(Attempt {
             interventions,
@@ -242,18 +235,19 @@ impl<'a> Story<'a> {
     }
 
     /// What the goal of a scenario file lacks, which has no script to check it.
-    fn lacks_in_file(self, Task { exercise, rules, .. }: Task<'_>) -> Vec<String> {
+    fn lacks_in_file(self, Task { exercise, .. }: Task<'_>) -> Vec<String> {
         let mut lacks = goal_lacks(self.timeline, &exercise.goal);
-        if let Some((role, max)) = exercise.goal.role.as_ref().zip(rules.nodes_max) {
+        if let Some((role, max)) = exercise.goal.role.as_ref().zip(exercise.goal.nodes_max) {
             lacks.extend(surplus_in_role(self.timeline, role, max));
         }
         let world = self.timeline.branch_run().play.run.view();
         let is_down = |node: &NodeId| world.condition(*node) == Condition::Down;
         let down = world.members().iter().map(|member| member.id).filter(is_down).count();
-        if let Some(wanted) = rules.down.filter(|wanted| *wanted != down) {
+        if let Some(wanted) = exercise.goal.down.filter(|wanted| *wanted != down) {
             lacks.push(plain(if down < wanted { "task-few-down" } else { "task-many-down" }));
         }
-        for node in rules.up.iter().filter(|node| world.condition(**node) != Condition::Up) {
+        for node in exercise.goal.up.iter().filter(|node| world.condition(**node) != Condition::Up)
+        {
             lacks.push(say("task-not-up", &[("node", self.timeline.names().node(*node))]));
         }
         lacks

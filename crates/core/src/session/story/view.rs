@@ -91,7 +91,7 @@ impl StoryProgress {
         let told = self.steps.iter().enumerate().take(current + 1);
         let step_view = |(place, step): (usize, &Step)| StepView {
             text: translated(&step.text).to_owned(),
-            question: step.question.as_ref().map(|it| self.question_view(scenario, place, it)),
+            question: step.question.as_ref().map(|it| self.question_view(place, it)),
             exercise: step.exercise.as_ref().map(|exercise| ExerciseView {
                 text: translated(&exercise.text).to_owned(),
                 interventions_left: exercise
@@ -130,20 +130,16 @@ impl StoryProgress {
         story
     }
 
-    fn question_view(
-        &self,
-        scenario: &Scenario,
-        place: usize,
-        question: &Question,
-    ) -> QuestionView {
+    fn question_view(&self, place: usize, question: &Question) -> QuestionView {
         let (chosen, right) = match self.reply(place) {
             AnswerState::Given { chosen, right } => (chosen, right),
             AnswerState::Open | AnswerState::Skipped => (None, None),
         };
         let wrong = chosen.filter(|_| chosen != right);
         let mistake = wrong.and_then(|index| {
-            let reason = translated(scenario.staging_of(place)?.mistake(index)?).to_owned();
-            let answer = question.shown(question.answers.get(index)?).to_owned();
+            let answer = question.answers.get(index)?;
+            let reason = translated(answer.mistake.as_deref()?).to_owned();
+            let answer = question.shown(answer).to_owned();
             Some(say("task-you-answered", &[("answer", answer.into()), ("reason", reason.into())]))
         });
         let reasons = [translated(&question.because), mistake.as_deref().unwrap_or_default()];

@@ -33,6 +33,8 @@ pub struct Timeline {
     scenario: Scenario,
     /// The staging of the scenario before any node was moved.
     opened_staging: Staging,
+    /// The steps as they were opened, before the reader chose another view for any of them.
+    opened_steps: Vec<crate::Step>,
     protocol: &'static ProtocolEntry,
     branch_runs: Vec<BranchRun>,
     /// The index of the shown branch in `branch_runs`.
@@ -65,6 +67,7 @@ impl Timeline {
             tasks: LongTask::open(&scenario),
             difference: scenario.difference(None),
             opened_staging: scenario.staging.clone(),
+            opened_steps: scenario.steps.clone(),
             scenario,
             protocol,
             branch_runs: vec![trunk],

@@ -25,9 +25,9 @@ impl Timeline {
         self.scenario.staging.set_place(node, place, members);
     }
 
-    /// Whether the staging differs from the one that was opened.
+    /// Whether the staging or the view of a step differs from the one that was opened.
     pub(in crate::session) fn is_restaged(&self) -> bool {
-        self.scenario.staging != self.opened_staging
+        self.scenario.staging != self.opened_staging || self.scenario.steps != self.opened_steps
     }
 
     /// Chooses the view of the scenario.
@@ -58,6 +58,7 @@ impl Timeline {
     /// Takes a scenario that [`Self::has_run_of`] has accepted.
     pub(in crate::session) fn replace_scenario(&mut self, scenario: Scenario) {
         self.opened_staging = scenario.staging.clone();
+        self.opened_steps.clone_from(&scenario.steps);
         self.scenario = scenario;
     }
 }

@@ -19,7 +19,7 @@ pub fn shortest(scenario: &Scenario) -> String {
         let name = library_link(&scenario.protocol, id);
         let Ok(base) = decode(&name) else { continue };
         // A story of one's own must not come to depend on the library.
-        let has_own_story = !scenario.steps.is_empty() && scenario.steps != base.steps;
+        let has_own_story = !scenario.steps.is_empty() && !scenario.has_steps_of(&base);
         if ![&scenario.title, &scenario.staging.known_as].contains(&&base.title) || has_own_story {
             continue;
         }

@@ -15,7 +15,7 @@ use serde_json::json;
 pub fn of_what_if(scenario: &Scenario, tour: &str, script: usize) -> Option<String> {
     let mut run = scenario.current_branch().ok().filter(|it| it.moment.is_some())?;
     departure(&run).filter(|_| run.script().is_some())?;
-    run.staging = run.staging.without_steps();
+    run.staging = run.staging.without_script();
     (run.steps, run.expect, run.summary, run.library_id) = Default::default();
     (run.open_us, run.golden_us, run.end) = (None, None, None);
     let mut record = parse(&run.to_json()).ok()?;

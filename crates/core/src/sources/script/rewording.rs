@@ -41,7 +41,7 @@ pub fn reworded(played: &Played, old: &[OutlineLine], new: &[OutlineLine]) -> Op
             line.number = added.number;
             played.lines.insert(above + 1, line);
             let steps = &mut played.scenario.as_mut()?.steps;
-            let step = Step { at_us: line.at, text: text.into(), question: None, exercise: None };
+            let step = Step::new(line.at, text.into());
             steps.insert(steps.partition_point(|step| step.at_us <= line.at), step);
             Some(played)
         }

@@ -84,9 +84,9 @@ pub(super) fn verdict(scenario: &Scenario, step: usize, last: Time) -> Option<Ve
     let (text, is_open) = (scenario.script()?, scenario.has_open_task(step));
     let keys = |story: &Scenario| {
         let goals =
-            Vec::from_iter(story.steps.iter().map(|it| Some(it.exercise.as_ref()?.goal.clone())));
-        let rules = story.staging_of(step).map(|it| it.task.clone()).unwrap_or_default();
-        (goals, rules.nodes_max, rules.down, rules.up)
+            Vec::from_iter(story.steps.iter().map(|it| Some(it.exercise.as_ref()?.goal.bare())));
+        let exercise = story.steps.get(step).and_then(|step| step.exercise.as_ref());
+        (goals, exercise.map(|it| (it.goal.nodes_max, it.goal.down, it.goal.up.clone())))
     };
     if !is_open && keys(&play(text).ok()?) != keys(scenario) {
         return None;
