@@ -7,7 +7,7 @@ use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
 use faultline_lab::picture::Figures;
 use faultline_lab::picture::{Paint, Picture, Point, Rect, Shape, Subject};
-use faultline_lab::{DisplayState, Scenario, describe};
+use faultline_lab::{DisplayState, describe};
 
 fn shapes(picture: &Picture) -> impl Iterator<Item = &Shape> {
     let is_of_figure = |it| matches!(it, Subject::Figure | Subject::InFigure(_) | Subject::Legend);
