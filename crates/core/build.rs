@@ -22,9 +22,12 @@ use std::{env, fs};
 use words::rerun_if_changed;
 
 /// The protocols outside the catalogue, whose runs need more than knobs: the id of each, and its
-/// folder with `en.ftl` and `scenarios/`. Its entry is `ID::entry::PROTOCOL`.
-const GUESTS: [(&str, &str); 3] =
-    [("code", "../code/src"), ("recording", "src/recording"), ("diagram", "src/diagram")];
+/// folder with `en.ftl` and `scenarios/`. Its entry is `guests::ID::entry::PROTOCOL`.
+const GUESTS: [(&str, &str); 3] = [
+    ("code", "../code/src"),
+    ("recording", "src/guests/recording"),
+    ("diagram", "src/guests/diagram"),
+];
 
 /// Texts that are loaded with the code that uses them: the compiled file, and its source.
 const TEXTS_OF_CHUNKS: [(&str, &str); 6] = [
@@ -144,7 +147,7 @@ fn catalogue(ids: &[String], here: &Path, in_chunks: bool) -> String {
         let name = id.to_uppercase();
         let this = format!("faultline_protocols::{id}::ThisProtocol");
         statics += &match is_guest {
-            true => format!("use crate::{id}::entry::PROTOCOL as {name}_PROTOCOL;\n"),
+            true => format!("use crate::guests::{id}::entry::PROTOCOL as {name}_PROTOCOL;\n"),
             false => format!(
                 "static {name}_PROTOCOL: ProtocolEntry = \
                  ProtocolEntry::of::<{this}>(faultline_worlds::{id});\n"

@@ -14,6 +14,7 @@ use crate::shown::Shown;
 use faultline_lab::diagram::{self, Diagram};
 use faultline_lab::drawing::{
     PictureKind, STAGE_SIZE, Still, StoryDrawing, StoryOptions, StoryViewKind, Style, Theme,
+    diagram_still,
 };
 use faultline_lab::picture::{Point, SIZE_MAX, SIZE_MIN};
 use faultline_lab::{Error, Scenario, Time, describe, recording, retelling};
@@ -278,7 +279,7 @@ fn draw_diagram(text: &str, size: Option<Point>) -> Result<Still, Error> {
         let texts = picture.left_out.join("”, “");
         print_to_stderr(&format!("there is no space for “{texts}”; try a larger --size"));
     }
-    Ok(diagram.still(size))
+    Ok(diagram_still(&diagram, size))
 }
 
 fn list_targets(

@@ -41,7 +41,7 @@ pub(crate) fn collect(root: &Path) -> Vec<Entry> {
             all.add_file("exercises", &format!("{}/{}", stem(folder.as_ref()), stem(&file)), &file);
         }
     }
-    for folder in paths_in(&root.join("crates/core/src")) {
+    for folder in paths_in(&root.join("crates/core/src/guests")) {
         for file in files_in(&folder.join("scenarios"), "toml") {
             all.add_file("lab", &format!("{}/{}", stem(&folder), stem(&file)), &file);
         }

@@ -4,7 +4,7 @@
 
 use faultline_lab::ScenarioFile;
 use faultline_lab::diagram::Diagram;
-use faultline_lab::drawing::Theme;
+use faultline_lab::drawing::{Theme, diagram_svg};
 
 libfuzzer_sys::fuzz_target!(|text: &str| {
     let _ = ScenarioFile::is_meant(text.as_bytes());
@@ -12,5 +12,5 @@ libfuzzer_sys::fuzz_target!(|text: &str| {
     let again = Diagram::read(&diagram.text()).expect("what we write we read");
     assert_eq!(again.processes, diagram.processes);
     assert_eq!(again.messages.len(), diagram.messages.len());
-    drop((diagram.svg(None, Theme::Light), diagram.findings(), diagram.remarks()));
+    drop((diagram_svg(&diagram, None, Theme::Light), diagram.findings(), diagram.remarks()));
 });

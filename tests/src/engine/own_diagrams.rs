@@ -7,7 +7,7 @@ mod sequences;
 use faultline_kernel::{KeyedRng, RngPurpose};
 use faultline_lab::course::CourseFile;
 use faultline_lab::diagram::{self, Ask, Clock, Diagram, Edit, Spot};
-use faultline_lab::drawing::Theme;
+use faultline_lab::drawing::{Theme, diagram_svg};
 use faultline_lab::picture::{Point, Shape};
 use faultline_lab::{
     Command, HeadlessRun, Input, ScenarioFile, Session, describe, link, recording,
@@ -195,7 +195,7 @@ fn nothing_can_make_the_run_differ_from_the_figure() {
 
 #[test]
 fn what_the_author_types_stays_text() {
-    let svg = with("title: <script>\nnote a: <b>\na -> e: <i>").svg(None, Theme::Light);
+    let svg = diagram_svg(&with("title: <script>\nnote a: <b>\na -> e: <i>"), None, Theme::Light);
     for tag in ["script", "b", "i"] {
         assert!(svg.contains(&format!("&lt;{tag}&gt;")) && !svg.contains(&format!("<{tag}>")));
     }

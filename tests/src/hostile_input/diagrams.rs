@@ -2,7 +2,7 @@
 
 use super::{PLAY_BYTES_MAX, check_mutations, mutate_texts};
 use faultline_lab::diagram::Diagram;
-use faultline_lab::drawing::Theme;
+use faultline_lab::drawing::{Theme, diagram_svg};
 use faultline_lab::picture::SIZE_MIN;
 
 const TEXTS: [&str; 5] = [
@@ -24,7 +24,7 @@ fn hostile_diagrams_are_refused_or_drawn() {
             Diagram::read(&diagram.text()).map(|it| it.processes),
             Ok(diagram.processes.clone())
         );
-        assert!(!diagram.svg(Some(SIZE_MIN), Theme::Light).contains("\"NaN"));
+        assert!(!diagram_svg(&diagram, Some(SIZE_MIN), Theme::Light).contains("\"NaN"));
         assert!(diagram.findings().iter().all(|sentence| !sentence.is_empty()));
         diagram.possible_questions().iter().all(|ask| diagram.question(ask).is_ok())
     };

@@ -14,6 +14,7 @@ use crate::state::diagram_drafts::{self, DiagramText};
 use crate::state::drafts::{DraftKind, OpenDraft};
 use crate::state::undo_history::{Step, UndoHistory};
 use faultline_lab::diagram::{self, Ask, Diagram, Edit};
+use faultline_lab::drawing::diagram_svg;
 use gloo::events::{EventListener, EventListenerOptions};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -69,7 +70,8 @@ impl Component for Editor {
 
     fn create(ctx: &Context<Self>) -> Self {
         let Props { lab, editable, .. } = ctx.props();
-        let text = lab.read(|session| DiagramText::new(diagram::text_of(session)));
+        let text =
+            lab.read(|session| DiagramText::new(&session.timeline().opened_scenario().program));
         let mut editor = Self {
             draft: OpenDraft::new(DraftKind::Diagram, text.to_draft()),
             diagram: Rc::new(Diagram::read(&text.drawn).unwrap_or_default()),
@@ -250,7 +252,7 @@ impl Editor {
     /// Gives the diagram to the page, for its address and for sharing.
     fn give_to_page(&self, ctx: &Context<Self>) {
         let Props { lab, send, .. } = ctx.props();
-        if lab.read(|session| diagram::text_of(session) != self.text.drawn)
+        if lab.read(|session| session.timeline().opened_scenario().program != self.text.drawn)
             && let Ok(scenario) = diagram::scenario(&self.text.drawn)
         {
             send.emit(UserAction::PlayInstead(Box::new(scenario)));
@@ -260,7 +262,7 @@ impl Editor {
     fn save(&self, ending: &'static str, send: Callback<UserAction>) {
         let title = Some(self.diagram.title.as_str()).filter(|title| !title.is_empty());
         let name = local_files::file_name(title.unwrap_or(diagram::PROTOCOL), ending);
-        let svg = self.diagram.svg(None, theme());
+        let svg = diagram_svg(&self.diagram, None, theme());
         let sharpness = SHARPNESS.min(PNG_WIDTH_MAX / f64::from(self.diagram.slide_size().x));
         spawn_local(async move {
             let saved = match ending {

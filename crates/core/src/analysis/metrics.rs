@@ -24,8 +24,8 @@ pub use telling::{TellingMetric, decision_metrics, named_metrics, settling_time,
 use crate::base::spread_metrics::SpreadMetric;
 use crate::base::unknown_names::nearest_first;
 use crate::catalogue::protocol_catalogue;
-use crate::catalogue::protocol_entry::ProtocolEntry;
 use crate::scenario::Scenario;
+use crate::scenario::protocol_entry::ProtocolEntry;
 use crate::{Error, HeadlessRun};
 use faultline_kernel::{Audience, MetricDefinition, NodeId, Span, Time, Value};
 use faultline_sim::{EventKind, Log, Progress, Record};

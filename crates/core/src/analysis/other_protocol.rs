@@ -5,9 +5,9 @@
 
 use crate::analysis::faults_at_leader::{faults_at_leader, move_to_leader};
 use crate::catalogue::protocol_catalogue;
-use crate::catalogue::protocol_entry::ProtocolEntry;
 use crate::forms::settings;
 use crate::scenario::input_validation::check_input;
+use crate::scenario::protocol_entry::ProtocolEntry;
 use crate::session::Session;
 use crate::{Error, Input, Scenario, protocol_title};
 use faultline_kernel::{NodeId, RoleShape, Span, Unit};

@@ -1,6 +1,7 @@
 //! Errors, reading and escaping text, and the plain data that pictures and panels show.
 //! It never knows a protocol, a scenario or a run.
 
+pub(crate) mod client_operation;
 pub(crate) mod diagram_text;
 pub(crate) mod draft_storage;
 pub(crate) mod error;

@@ -9,8 +9,8 @@
 
 use crate::Error;
 use crate::base::unknown_names::nearest_first;
-use crate::catalogue::protocol_entry::ProtocolEntry;
 use crate::catalogue::words::{MessageTable, table};
+use crate::scenario::protocol_entry::ProtocolEntry;
 use std::sync::{LazyLock, OnceLock};
 #[cfg(feature = "chunks")]
 use wasm_split_helpers::SplitLoaderError;

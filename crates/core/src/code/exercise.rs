@@ -3,11 +3,13 @@
 //! Each has two files in `crates/code/src`: `scenarios/exercise-NAME.toml` has its knobs and the
 //! code to begin with, and `exercises/NAME.toml` its text and the runs of its check.
 
-use super::report::{Checker, Finding, no_program};
-use super::{ENGINE, Fault, PROTOCOL, Validity, Workload, entry};
+use super::report::{Checker, no_program};
+use super::{ENGINE, Fault, PROTOCOL, Validity, Workload};
 use crate::base::error::quoted;
 use crate::base::read_json::parse;
 use crate::base::typography::is_same_name;
+use crate::guests::code::entry;
+use crate::guests::code::findings::Finding;
 use crate::sources::library;
 use crate::{Error, Scenario, Session};
 use faultline_code::EXERCISE_CHOICES;

@@ -3,33 +3,30 @@
 //!
 //! The page calls all this only from chunks, so none of it is in the first load.
 
-pub(crate) mod entry;
 mod exercise;
-mod node_names;
-mod random_faults;
 mod report;
 mod search;
 
+pub use crate::guests::code::PROTOCOL;
+pub use crate::guests::code::findings::Finding;
 pub use exercise::{CheckResult, Exercise, ExerciseCheck, ExerciseText, FailedRun};
 pub use faultline_code::limits::PROGRAM_BYTES_MAX;
 pub use faultline_code::{
     ENGINE, has_host, note_engine_failure, set_host, set_host_of_thread, watch_engine,
 };
 pub use faultline_foreign::{Evidence, Fault, Validity, Workload, evidence, host};
-pub use report::{Checker, Finding, Report, report, report_of_run};
+pub use report::{Checker, Report, report, report_of_run};
 pub use search::Search;
 
 use crate::base::scene::Moment;
 use crate::forms::settings;
-use crate::run::scenario_run::ScenarioRun;
+use crate::guests::code::entry;
+use crate::guests::code::findings::moment_of;
 use crate::sources::library;
 use crate::{Error, Scenario, Session};
 use faultline_code::is_program_text;
 use faultline_kernel::{NodeId, Time};
 use faultline_sim::{EventKind, Record};
-
-/// The id of the protocol.
-pub const PROTOCOL: &str = "code";
 
 /// How many events before the moment that is shown are searched for a program's log.
 const LOG_LOOKBACK: u32 = 200_000;
@@ -165,7 +162,7 @@ pub fn log(session: &Session, node: Option<NodeId>, entries_max: usize) -> Vec<L
             |it: &&Record| is_program_text(it) && node.is_none_or(|node| node.0 == it.node);
         let (record, detail) = (log.get(event).filter(is_wanted)?, log.detail(event)?);
         let (text, line, is_failure) = (detail.full(), detail.line(), record.is_halt());
-        let (moment, node) = (moment_of(play, event), NodeId(record.node));
+        let (moment, node) = (moment_of(&play.run, event), NodeId(record.node));
         Some(LogEntry { event, moment, node, text, line, is_failure })
     };
     let events = (end.saturating_sub(LOG_LOOKBACK)..end).rev().filter(|_| timeline.has_program());
@@ -186,10 +183,4 @@ pub fn body_of(session: &Session, event: u32) -> Option<String> {
     let log = session.timeline().branch_run().play.run.log();
     let is_message = !matches!(log.get(event)?.kind(), EventKind::Note | EventKind::Broken);
     log.detail(event).filter(|_| is_message).map(|detail| detail.full())
-}
-
-/// The moment after the step with this event.
-fn moment_of(play: &ScenarioRun, event: u32) -> Moment {
-    let log = play.run.log();
-    Moment { events: log.step_end(event), time: log.get(event).map_or(Time::ZERO, |it| it.time) }
 }

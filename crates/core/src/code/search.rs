@@ -1,9 +1,10 @@
 //! The search for a run that breaks a program: first the run as it is, then other seeds with random
 //! faults. Of the faults of the run that it finds, all that are not needed are left out.
 
-use super::random_faults::with_random_faults;
-use super::report::{Checker, Finding, no_program};
+use super::report::{Checker, no_program};
 use crate::forms::settings;
+use crate::guests::code::findings::Finding;
+use crate::guests::code::random_faults::with_random_faults;
 use crate::search::shrink::Shrinker;
 use crate::search::violation_search::SearchState;
 use crate::{Error, Scenario, Session};

@@ -42,7 +42,7 @@ pub(crate) struct RunReader<'a> {
 
 impl<'a> RunReader<'a> {
     pub(super) fn new(play: &'a ScenarioRun, scene: &'a Scene, scenario: &'a Scenario) -> Self {
-        let guest = play.protocol.hooks();
+        let guest = play.protocol.guest;
         let guest_figure = guest.and_then(|it| (it.figure)(scenario, scene.moment.time));
         let (stale_reads, wrong_answers, is_unnumbered) = Default::default();
         Self { play, scene, scenario, guest_figure, stale_reads, wrong_answers, is_unnumbered }

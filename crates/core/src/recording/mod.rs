@@ -3,33 +3,25 @@
 //!
 //! The page calls all this only from chunks, so none of it is in the first load.
 
-pub(crate) mod entry;
-mod script;
-mod faults;
-mod operations;
-mod protocol;
-mod log_prefix;
-mod picture;
 mod as_diagram;
 #[cfg(test)]
 mod tests;
 
+pub use crate::guests::recording::PROTOCOL;
 pub use as_diagram::diagram_text;
 pub use faultline_foreign::Validity;
 pub use faultline_foreign::recording::{BYTES_MAX, Recording};
 
-use crate::analysis::client_operations::{ClientOperation, Linearizability};
+use crate::base::client_operation::{ClientOperation, Linearizability};
 use crate::catalogue::words::say;
+use crate::guests::recording::script::Script;
+use crate::guests::recording::{operations, script_of};
 use crate::scenario::Attachment;
 use crate::{Error, Scenario, Session, TimeScale};
 use faultline_foreign::Evidence;
 use faultline_foreign::recording::Class;
 use faultline_kernel::{Span, Time};
-use script::Script;
 use std::sync::Arc;
-
-/// The id of the protocol.
-pub const PROTOCOL: &str = "recording";
 
 /// What a reader should know of a recording.
 #[derive(Clone, PartialEq, Debug)]
@@ -145,8 +137,4 @@ pub fn to_json(session: &Session) -> Option<String> {
 pub fn as_diagram(session: &Session) -> Option<Result<String, Error>> {
     let script = script_of(session.timeline().opened_scenario())?;
     (script.recording.source == "shiviz").then(|| diagram_text(&script.recording))
-}
-
-fn script_of(scenario: &Scenario) -> Option<Arc<Script>> {
-    scenario.attachment.get()
 }

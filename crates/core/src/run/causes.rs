@@ -2,11 +2,9 @@
 
 use crate::base::panels_and_rows::{EventRow, MarkLevel};
 use crate::run::event_text::EventFormatter;
-use crate::run::scenario_run::ScenarioRun;
 use crate::run::view_subject;
 use faultline_kernel::NodeId;
 use faultline_sim::{EventKind, Input, Record};
-use std::any::Any;
 
 /// How many events are searched for causes.
 const CAUSES_READ_MAX: usize = 20_000;
@@ -17,9 +15,6 @@ const REPLIES_MAX: usize = 8;
 /// How many of its own causes are shown for a violation, with itself, and how many faults.
 const VIOLATION_CAUSES_MAX: usize = 3;
 const FAULTS_MAX: u32 = 2;
-
-/// Finds the events that show a violation, if these are not its own causes.
-pub(crate) struct Evidence(pub(crate) fn(&ScenarioRun, &Record) -> Vec<u32>);
 
 impl EventFormatter<'_> {
     /// The event, its cause, the cause of that, and so on; at most `max` rows. What repeats itself,
@@ -66,9 +61,8 @@ impl EventFormatter<'_> {
 
     /// The events that the protocol's own checker names for a violation.
     pub(crate) fn evidence(&self, violation: &Record) -> Vec<u32> {
-        let finder =
-            self.play.protocol.evidence.and_then(|it| <dyn Any>::downcast_ref::<Evidence>(it));
-        finder.map_or(Vec::new(), |finder| finder.0(self.play, violation))
+        let guest = self.play.protocol.guest;
+        guest.map_or(Vec::new(), |guest| (guest.evidence)(&self.play.run, violation))
     }
 
     /// For a message that was sent, what the node has noted before it in the same step, such as why

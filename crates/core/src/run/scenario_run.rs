@@ -1,11 +1,11 @@
 //! A run with its protocol.
 
 use crate::catalogue::decision_notes::DecisionNotes;
-use crate::catalogue::protocol_entry::ProtocolEntry;
 use crate::catalogue::words;
 use crate::run::log_index::LogIndex;
 use crate::scenario::guest::hooks_of;
 use crate::scenario::node_names::NodeNames;
+use crate::scenario::protocol_entry::ProtocolEntry;
 use crate::scenario::sites::{Distances, Site};
 use crate::scenario::start::Start;
 use crate::{Error, Input, Scenario, Staging, TimeScale};

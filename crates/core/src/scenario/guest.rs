@@ -3,12 +3,11 @@
 //! their chunk.
 
 use crate::catalogue::protocol_catalogue;
-use crate::catalogue::protocol_entry::ProtocolEntry;
 use crate::{Error, Scenario};
 use faultline_foreign::TimeScale;
 use faultline_kernel::Time;
 use faultline_picture::Drawn;
-use faultline_sim::World;
+use faultline_sim::{Record, Run, World};
 use faultline_worlds::WorldConfig;
 use serde_json::Value;
 use std::any::Any;
@@ -31,6 +30,8 @@ pub(crate) struct Guest {
     pub(crate) chaos: fn(&Scenario, u64) -> Result<Scenario, Error>,
     /// Its figure at a moment, if that is of a kind which protocols cannot describe.
     pub(crate) figure: fn(&Scenario, Time) -> Option<Box<dyn Drawn>>,
+    /// The events that show a violation, if these are not its own causes.
+    pub(crate) evidence: fn(&Run, &Record) -> Vec<u32>,
 }
 
 /// What nodes are to be called.
@@ -74,15 +75,8 @@ impl fmt::Debug for Attachment {
     }
 }
 
-impl ProtocolEntry {
-    /// Its hooks, if it is outside the catalogue.
-    pub(crate) fn hooks(&self) -> Option<&'static Guest> {
-        <dyn Any>::downcast_ref(self.guest?)
-    }
-}
-
 /// The hooks of the protocol with this id, if it has some and is loaded.
 pub(crate) fn hooks_of(protocol: &str) -> Option<&'static Guest> {
     protocol_catalogue::entry(protocol)?;
-    protocol_catalogue::protocol(protocol).ok()?.hooks()
+    protocol_catalogue::protocol(protocol).ok()?.guest
 }

@@ -10,7 +10,9 @@
 //! workload, no positions after an event, and no inputs that act on one message.
 
 pub(crate) mod expectation;
+pub(crate) mod choices;
 pub(crate) mod guest;
+pub(crate) mod protocol_entry;
 mod ids_in_texts;
 pub(crate) mod input_validation;
 pub(crate) mod migrations;

@@ -5,7 +5,7 @@ use super::{Branch, Scenario};
 use crate::Error;
 use crate::base::unknown_names::nearest_first;
 use crate::catalogue::protocol_catalogue;
-use crate::catalogue::protocol_entry::ProtocolEntry;
+use crate::scenario::protocol_entry::ProtocolEntry;
 use faultline_kernel::{Knob, NodeId};
 use faultline_sim::ErasedValue;
 use serde_json::Value;
@@ -25,7 +25,7 @@ impl ProtocolEntry {
     /// How many nodes there are.
     pub(crate) fn members(&self, scenario: &Scenario) -> Result<usize, Error> {
         let values = self.values(scenario)?;
-        match self.hooks() {
+        match self.guest {
             Some(guest) => (guest.members)(scenario, &values),
             None if scenario.program.is_empty() => {
                 (self.members)(&values).map_err(|contradiction| {

@@ -6,9 +6,9 @@ mod former_place;
 pub(crate) use former_place::FormerPlace;
 
 use crate::catalogue::protocol_catalogue;
-use crate::catalogue::protocol_entry::ProtocolEntry;
 use crate::scenario::Scenario;
 use crate::scenario::migrations::former_focuses;
+use crate::scenario::protocol_entry::ProtocolEntry;
 use crate::{Error, Input};
 use faultline_kernel::{Knob, NodeId};
 use faultline_picture::PLACE_MAX;

@@ -4,7 +4,7 @@ use super::Scenario;
 use super::migrations::stored_positions::first_late_note;
 use super::protocol_parts::invalid_config;
 use crate::Error;
-use crate::catalogue::protocol_entry::ProtocolEntry;
+use crate::scenario::protocol_entry::ProtocolEntry;
 use faultline_kernel::{EarlierOperation, NodeId};
 use faultline_sim::{Run, SimConfig};
 use faultline_worlds::WorldConfig;
@@ -44,7 +44,7 @@ impl ProtocolEntry {
         let inputs = self.decode_inputs(&scenario.inputs, members);
         let inputs = inputs.map_err(|error| error.within("inputs"))?;
         let start = WorldConfig { setup, knobs: &values, disks: &disks };
-        let (world, earlier_operations) = match self.hooks() {
+        let (world, earlier_operations) = match self.guest {
             Some(guest) => ((guest.world)(scenario, start)?, Vec::new()),
             None => (self.world)(start).map_err(invalid_config)?,
         };

@@ -1,8 +1,8 @@
 //! The keys of a scenario that make it a swarm, and those that a swarm cannot have.
 
-use crate::catalogue::protocol_entry::ProtocolEntry;
 use crate::scenario::input_validation::check_bounds;
 use crate::scenario::node_ranges::{check_count, cut_nodes};
+use crate::scenario::protocol_entry::ProtocolEntry;
 use crate::scenario::story::Step;
 use crate::{Error, Scenario};
 use faultline_kernel::Span;

@@ -51,7 +51,7 @@ pub fn chaos_with(
         return Err(Error::new("random faults last at most a virtual day"));
     }
     let protocol = protocol_catalogue::protocol(&scenario.protocol)?;
-    if let Some(guest) = protocol.hooks() {
+    if let Some(guest) = protocol.guest {
         return (guest.chaos)(scenario, seed);
     }
     let members = protocol.members(scenario)?;

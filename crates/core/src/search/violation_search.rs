@@ -1,8 +1,8 @@
 //! The search for a run that shows what comes of a broken rule.
 
-use crate::catalogue::protocol_entry::ProtocolEntry;
 use crate::forms::settings;
 use crate::run::contradicting_entries::ContradictingEntries;
+use crate::scenario::protocol_entry::ProtocolEntry;
 use crate::search::chaos::random_scenario;
 use crate::search::shrink::Shrinker;
 use crate::session::Session;

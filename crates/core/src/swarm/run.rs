@@ -2,8 +2,8 @@
 
 use super::{SwarmConfig, SwarmEntry};
 use crate::catalogue::protocol_catalogue;
-use crate::catalogue::protocol_entry::ProtocolEntry;
 use crate::scenario::TIME_MAX;
+use crate::scenario::protocol_entry::ProtocolEntry;
 use crate::scenario::swarm_validation::DEFAULT_SLICE;
 use crate::{Error, Input, Scenario};
 use faultline_kernel::{Digest, NodeId, ProtocolInfo, Span, Time};

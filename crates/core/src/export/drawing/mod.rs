@@ -3,6 +3,7 @@
 //! They are laid out by the crate `faultline-picture`, and only painted here.
 
 mod comparison;
+mod diagram;
 mod paint;
 pub(super) mod slide;
 mod space_time;
@@ -22,6 +23,7 @@ use faultline_kernel::{NodeId, Time};
 use faultline_picture::Mark;
 use faultline_sim::EventKind;
 
+pub use diagram::{diagram_still, diagram_svg};
 pub use paint::write_text;
 pub use paint::{DASHES, FAINT_OPACITY, Style, Theme, opacity_of, paint};
 pub use steps::{Medium, steps_as_json};

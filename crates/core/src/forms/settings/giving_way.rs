@@ -1,6 +1,6 @@
 //! A setting is an experiment: when the user changes a knob, the rest of the scenario gives way.
 
-use crate::catalogue::protocol_entry::ProtocolEntry;
+use crate::scenario::protocol_entry::ProtocolEntry;
 use crate::{Input, NodeId, Party, Scenario};
 use std::cmp::Reverse;
 

@@ -7,9 +7,9 @@ use super::{
     FIRST_REQUEST, NetworkSetting, PPM_PER_CENT, Setting, SettingRow, SettingScope, SettingUnit,
     other_row,
 };
-use crate::catalogue::protocol_entry::ProtocolEntry;
 use crate::catalogue::words::word;
 use crate::scenario::Network;
+use crate::scenario::protocol_entry::ProtocolEntry;
 use crate::{Error, Scenario};
 use faultline_kernel::{Knob, Span, Unit};
 use faultline_sim::Workload;

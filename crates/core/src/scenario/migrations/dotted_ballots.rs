@@ -2,7 +2,7 @@
 //! has the ballots 1, 3, 5, …, so `3.1` is ballot 5.
 
 use crate::Error;
-use crate::catalogue::protocol_entry::ProtocolEntry;
+use crate::scenario::protocol_entry::ProtocolEntry;
 use serde_json::Value;
 
 /// Where a disk has ballots, and the key that an error names.

@@ -1,6 +1,6 @@
 //! What random runs need to know of a protocol. The page has none of it.
 
-use crate::catalogue::protocol_entry::ProtocolEntry;
+use crate::scenario::protocol_entry::ProtocolEntry;
 use crate::{Error, Scenario};
 use faultline_kernel::{KeyedRng, NodeId, Protocol, ProtocolConfig, ProtocolRequest};
 use serde_json::Value;

@@ -2,9 +2,9 @@
 
 use super::Timeline;
 use crate::base::panels_and_rows::{TimelineMark, Violation};
-use crate::catalogue::protocol_entry::ProtocolEntry;
 use crate::run::event_text::EventFormatter;
 use crate::scenario::node_names::NodeNames;
+use crate::scenario::protocol_entry::ProtocolEntry;
 use crate::{Input, Scenario};
 use faultline_kernel::{NodeId, ProtocolInfo};
 use faultline_sim::{Counting, ScheduledInput};

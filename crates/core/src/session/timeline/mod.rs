@@ -10,10 +10,10 @@ mod staging;
 mod waiting;
 
 use crate::base::scene::Moment;
-use crate::catalogue::protocol_entry::ProtocolEntry;
 use crate::catalogue::{protocol_catalogue, words};
 use crate::run::branch_run::BranchRun;
 use crate::run::scenario_run::ScenarioRun;
+use crate::scenario::protocol_entry::ProtocolEntry;
 use crate::session::timeline::interventions::UndoableInput;
 use crate::session::timeline::long_tasks::LongTask;
 use crate::sources::library;

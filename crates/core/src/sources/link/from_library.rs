@@ -2,8 +2,8 @@
 
 use super::{NO_SCENE, PARAMETERS, clean, parameter};
 use crate::base::scene::Moment;
-use crate::catalogue::choices::read_choice;
 use crate::catalogue::{protocol_names, words};
+use crate::scenario::choices::read_choice;
 use crate::sources::library;
 use crate::{Error, Scenario};
 use faultline_kernel::Time;

@@ -5,9 +5,9 @@ use super::values::{ambiguous_time, read_knob, read_span, switch, whole_number, 
 use crate::base::error::quoted;
 use crate::base::typography::{is_dash, is_invisible};
 use crate::catalogue::protocol_catalogue;
-use crate::catalogue::protocol_entry::ProtocolEntry;
 use crate::catalogue::protocol_names::ProtocolName;
 use crate::scenario::migrations::dotted_ballots;
+use crate::scenario::protocol_entry::ProtocolEntry;
 use crate::sources::library;
 use crate::{Error, NodeId};
 use faultline_script::amounts;

@@ -2,9 +2,9 @@
 
 use crate::base::error::quoted;
 use crate::base::typography::{find_name, is_same_name};
-use crate::catalogue::choices::unknown_choice;
 use crate::catalogue::protocol_catalogue;
-use crate::catalogue::protocol_entry::ProtocolEntry;
+use crate::scenario::choices::unknown_choice;
+use crate::scenario::protocol_entry::ProtocolEntry;
 use crate::{Error, Span};
 use faultline_kernel::{Knob, Unit};
 use faultline_script::amounts;

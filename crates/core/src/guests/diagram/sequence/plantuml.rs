@@ -4,8 +4,8 @@ use super::{
     Arrow, Block, Builder, Delivery, Line, Participant, Statement, first_word, is_among,
     other_kinds, unknown,
 };
-use crate::diagram::reading::{about, at};
-use crate::diagram::{Diagram, TextError};
+use crate::guests::diagram::reading::{about, at};
+use crate::guests::diagram::{Diagram, TextError};
 
 const PARTICIPANTS: &str = "participant actor boundary control entity database collections queue";
 const GROUPS: &str = "alt opt loop par par2 critical group partition break";

@@ -3,7 +3,7 @@
 
 use super::Line;
 use crate::base::diagram_text::{EVENTS_MAX, LABEL_CHARS_MAX, event_name};
-use crate::diagram::{Diagram, Event};
+use crate::guests::diagram::{Diagram, Event};
 
 pub(super) struct Heading<'a> {
     pub(super) line: Line<'a>,

@@ -9,8 +9,8 @@ use crate::base::diagram_text::{
 };
 use crate::base::export_text::shortened;
 use crate::catalogue::words::{plain, say};
-use crate::diagram::reading::{about, at, at_most};
-use crate::diagram::{Clock, Diagram, Event, Message, TextError};
+use crate::guests::diagram::reading::{about, at, at_most};
+use crate::guests::diagram::{Clock, Diagram, Event, Message, TextError};
 
 #[derive(Default)]
 pub(super) struct Builder<'a> {

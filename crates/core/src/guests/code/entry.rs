@@ -1,9 +1,8 @@
 //! The hooks through which the rest of the lab reaches the protocol.
 
-use super::{node_names, random_faults, report};
-use crate::catalogue::protocol_entry::ProtocolEntry;
-use crate::run::causes::Evidence;
+use super::{findings, node_names, random_faults};
 use crate::scenario::guest::Guest;
+use crate::scenario::protocol_entry::ProtocolEntry;
 use crate::scenario::protocol_parts::invalid_config;
 use crate::{Error, Scenario, TimeScale};
 use faultline_code::limits::PROGRAM_BYTES_MAX;
@@ -11,10 +10,7 @@ use faultline_code::{Code, Config, Disk, ENGINE};
 use faultline_sim::{ErasedValue, World};
 use faultline_worlds::WorldConfig;
 
-pub(crate) static PROTOCOL: ProtocolEntry =
-    ProtocolEntry::guest::<Code>(&HOOKS).with_evidence(&EVIDENCE);
-
-static EVIDENCE: Evidence = Evidence(report::evidence);
+pub(crate) static PROTOCOL: ProtocolEntry = ProtocolEntry::guest::<Code>(&HOOKS);
 
 static HOOKS: Guest = Guest {
     members,
@@ -24,10 +20,11 @@ static HOOKS: Guest = Guest {
     respell: node_names::respell,
     figure: |_, _| None,
     chaos: random_faults::with_random_faults,
+    evidence: findings::evidence,
 };
 
 /// The knobs of a sound scenario of this protocol.
-pub(super) fn config(scenario: &Scenario) -> Option<Config> {
+pub(crate) fn config(scenario: &Scenario) -> Option<Config> {
     let values = PROTOCOL.values(scenario).ok().filter(|_| scenario.protocol == super::PROTOCOL)?;
     Config::new(&values, &scenario.program).ok()
 }

@@ -3,9 +3,9 @@
 use super::protocol::{Playback, Setup};
 use super::script::Script;
 use super::script_of;
-use crate::catalogue::protocol_entry::ProtocolEntry;
 use crate::catalogue::words::plain;
 use crate::scenario::guest::Guest;
+use crate::scenario::protocol_entry::ProtocolEntry;
 use crate::{Error, Scenario};
 use faultline_sim::{Recipe, World};
 use faultline_worlds::WorldConfig;
@@ -22,6 +22,7 @@ static HOOKS: Guest = Guest {
     },
     respell: |_, _| Ok(()),
     figure: |_, _| None,
+    evidence: |_, _| Vec::new(),
     chaos: |_, _| Err(Error::new(plain("recording-cannot-branch"))),
 };
 

@@ -3,7 +3,7 @@
 use super::{
     Arrow, Block, Builder, Delivery, Line, Participant, Statement, first_word, is_among, unknown,
 };
-use crate::diagram::{Diagram, TextError};
+use crate::guests::diagram::{Diagram, TextError};
 
 const STYLES: &str = "sequencediagram autonumber activate deactivate and link links \
                       properties details acctitle accdescr";

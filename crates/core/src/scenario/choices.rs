@@ -2,9 +2,9 @@
 //! and JSON keep the numbers.
 
 use super::protocol_entry::ProtocolEntry;
-use super::words::word;
 use crate::Error;
 use crate::base::error::quoted;
+use crate::catalogue::words::word;
 use serde_json::Value;
 
 impl ProtocolEntry {

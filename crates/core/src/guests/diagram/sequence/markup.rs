@@ -1,7 +1,7 @@
 //! Turns the formatted texts of Mermaid and PlantUML into one plain line.
 
 use super::is_among;
-use crate::diagram::reading::is_invisible;
+use crate::guests::diagram::reading::is_invisible;
 
 /// The tags that only format. Anything else in angle brackets is text, as in `<PREPARE, 1>`.
 const TAGS: &str = "b i u s w em strong del strike sub sup small code span font color back size";

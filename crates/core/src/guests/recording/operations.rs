@@ -2,7 +2,7 @@
 //! checked as a whole already, so they do not pass through the simulator's history.
 
 use super::script::{Deed, Script};
-use crate::analysis::client_operations::{
+use crate::base::client_operation::{
     ClientOperation, Linearizability, OperationResult, label, short,
 };
 use crate::catalogue::words::say;
@@ -19,12 +19,12 @@ const LABEL_BYTES_MAX: usize = 40;
 
 /// The operations, in the order of their calls.
 #[derive(Default)]
-pub(super) struct Operations {
+pub(crate) struct Operations {
     all: Vec<Operation>,
     /// For each member, the one that it has open.
     open: Vec<Option<u32>>,
     /// Whether some are not on registers, so that linearizability says nothing about them.
-    pub(super) has_other_kinds: bool,
+    pub(crate) has_other_kinds: bool,
 }
 
 struct Operation {
@@ -40,7 +40,7 @@ struct Operation {
 }
 
 impl Operations {
-    pub(super) fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.all.is_empty()
     }
 
@@ -124,7 +124,7 @@ fn key_of(line: &Value) -> Value {
 }
 
 /// The last operations up to a time, and the verdict by then.
-pub(super) fn shown(
+pub(crate) fn shown(
     script: &Script,
     now: Time,
     most: usize,

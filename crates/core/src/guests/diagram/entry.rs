@@ -2,10 +2,10 @@
 
 use super::Diagram;
 use super::protocol::{Processes, Setup};
-use crate::catalogue::protocol_entry::ProtocolEntry;
 use crate::catalogue::words::plain;
 use crate::scenario::Network;
 use crate::scenario::guest::Guest;
+use crate::scenario::protocol_entry::ProtocolEntry;
 use crate::{Error, Scenario, TimeScale};
 use faultline_kernel::Time;
 use faultline_picture::Drawn;
@@ -23,6 +23,7 @@ static HOOKS: Guest = Guest {
     respell: |_, _| Ok(()),
     chaos: |_, _| Err(Error::new(plain("diagram-cannot-branch"))),
     figure,
+    evidence: |_, _| Vec::new(),
 };
 
 /// With a fault or another network, the run would not be the one that the figure shows.

@@ -13,24 +13,24 @@ use faultline_sim::ScheduledInput;
 const NAME_BYTES_SHOWN: usize = 22;
 
 /// A recording with its index. Members are the servers, then the clients, then the services.
-pub(super) struct Script {
-    pub(super) recording: Recording,
+pub(crate) struct Script {
+    pub(crate) recording: Recording,
     pub(super) members: Vec<Member>,
     /// For each node of the recording, its member.
     pub(super) ids: Vec<NodeId>,
     /// From this member on, no fault touches any.
     pub(super) first_bystander: NodeId,
     /// The findings, each with the time at which it is shown.
-    pub(super) findings: Vec<(Time, String)>,
+    pub(crate) findings: Vec<(Time, String)>,
     /// What each of them shows.
-    pub(super) evidence: Vec<Option<Evidence>>,
-    pub(super) operations: Operations,
-    pub(super) message_count: usize,
+    pub(crate) evidence: Vec<Option<Evidence>>,
+    pub(crate) operations: Operations,
+    pub(crate) message_count: usize,
     /// How long a typical message takes.
-    pub(super) latency: Span,
-    pub(super) end: Time,
+    pub(crate) latency: Span,
+    pub(crate) end: Time,
     /// Whether it has more faults than a scenario may.
-    pub(super) lacks_faults: bool,
+    pub(crate) lacks_faults: bool,
 }
 
 /// A node.
@@ -76,7 +76,7 @@ pub(super) enum Fate {
 
 impl Script {
     /// The script of a sound recording, and its faults.
-    pub(super) fn new(recording: Recording) -> (Self, Vec<ScheduledInput<serde_json::Value>>) {
+    pub(crate) fn new(recording: Recording) -> (Self, Vec<ScheduledInput<serde_json::Value>>) {
         let (members, ids) = members(&recording);
         let mut script = Self {
             first_bystander: NodeId(members.len() as u32),

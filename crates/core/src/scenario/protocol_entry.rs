@@ -2,6 +2,7 @@
 //!
 //! This and its function in `worlds` are all that is compiled once for each protocol.
 
+use super::guest::Guest;
 use crate::base::error::{NO_FORM_FITS, quoted};
 use crate::base::read_json::read;
 use crate::base::unknown_names::nearest_first;
@@ -14,7 +15,6 @@ use faultline_sim::{ErasedValue, ScheduledInput};
 use faultline_worlds::WorldFactory;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
-use std::any::Any;
 use std::rc::Rc;
 
 /// A protocol, as the lab sees it.
@@ -44,10 +44,8 @@ pub(crate) struct ProtocolEntry {
     pub(crate) request_for: fn(&Operation) -> Option<Value>,
     /// How many of a hundred sample requests read; `None` if clients do not read and write.
     pub(crate) sample_reads: fn() -> Option<u64>,
-    /// For a protocol outside the catalogue: its hooks, in a type that only scenarios know.
-    pub(crate) guest: Option<&'static (dyn Any + Sync)>,
-    /// What finds the events that show a violation, in a type that only runs know.
-    pub(crate) evidence: Option<&'static (dyn Any + Sync)>,
+    /// For a protocol outside the catalogue: its hooks.
+    pub(crate) guest: Option<&'static Guest>,
 }
 
 impl ProtocolEntry {
@@ -80,18 +78,12 @@ impl ProtocolEntry {
             },
             sample_reads: sample_reads::<P>,
             guest: None,
-            evidence: None,
         }
     }
 
     /// A protocol outside the catalogue, whose worlds these hooks make.
-    pub(crate) const fn guest<P: Protocol>(hooks: &'static (dyn Any + Sync)) -> Self {
+    pub(crate) const fn guest<P: Protocol>(hooks: &'static Guest) -> Self {
         Self { guest: Some(hooks), ..Self::of::<P>(|_| Err("its knobs do not determine a world")) }
-    }
-
-    /// The same protocol, whose violations are found long after the events that show them.
-    pub(crate) const fn with_evidence(self, evidence: &'static (dyn Any + Sync)) -> Self {
-        Self { evidence: Some(evidence), ..self }
     }
 
     /// What a request says, as a scenario writes it.

@@ -6,7 +6,7 @@ use faultline_kernel::{KeyedRng, NodeId, RngPurpose, Span, SpanRange, Time};
 use faultline_sim::ScheduledInput;
 
 /// The same scenario with this seed, and with random faults instead of its own inputs.
-pub(super) fn with_random_faults(scenario: &Scenario, seed: u64) -> Result<Scenario, Error> {
+pub(crate) fn with_random_faults(scenario: &Scenario, seed: u64) -> Result<Scenario, Error> {
     scenario.check()?;
     let config = entry::config(scenario).expect("it was just checked");
     let (limit, nodes) = (config.time_limit, config.nodes);

@@ -2,8 +2,8 @@
 
 use super::{Line, first_word, is_among};
 use crate::catalogue::words::say;
-use crate::diagram::TextError;
-use crate::diagram::reading::at;
+use crate::guests::diagram::TextError;
+use crate::guests::diagram::reading::at;
 
 /// The words with which the lines of each kind begin.
 const KEYWORDS: [(&str, &str); 7] = [

@@ -23,7 +23,7 @@ pub use protocol::BEYOND_CUT;
 pub use reading::TextError;
 
 use crate::catalogue::words;
-use crate::{Error, Scenario, Session};
+use crate::{Error, Scenario};
 
 /// The id of the protocol.
 pub const PROTOCOL: &str = "diagram";
@@ -45,10 +45,4 @@ pub fn scenario(text: &str) -> Result<Scenario, Error> {
 #[must_use]
 pub fn file(text: &str) -> String {
     crate::sources::scenario_file::diagrams::value_of(text).to_string()
-}
-
-/// The text of the diagram that a session shows.
-#[must_use]
-pub fn text_of(session: &Session) -> &str {
-    &session.timeline().opened_scenario().program
 }

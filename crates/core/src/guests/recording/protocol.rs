@@ -186,7 +186,7 @@ impl Node {
 impl Script {
     fn is_invalid(&self) -> bool {
         let validity = self.recording.verdict.as_ref().map(|verdict| verdict.validity);
-        validity == Some(super::Validity::Invalid)
+        validity == Some(faultline_foreign::Validity::Invalid)
     }
 }
 

@@ -3,9 +3,8 @@
 use super::model::{IN_TRANSIT, ORPHAN};
 use super::{Ask, Clock, Diagram, Event, EventDiagram, Message, Relation};
 use crate::catalogue::words::{list, plain, say};
-use crate::drawing::{Still, Style, Theme};
-use crate::picture::Point;
 use faultline_kernel::Time;
+use faultline_picture::Point;
 use faultline_picture::event_diagram as layout;
 
 impl Diagram {
@@ -31,20 +30,6 @@ impl Diagram {
     pub fn slide_size(&self) -> Point {
         let needed = self.figure().size_needed() * 1.45;
         Point::new(needed.x.max(900.0).ceil(), needed.y.ceil())
-    }
-
-    /// The figure alone as an SVG file. Without a size it gets one that suits a slide.
-    #[must_use]
-    pub fn svg(&self, size: Option<Point>, theme: Theme) -> String {
-        self.still(size).svg(Style { has_caption: false, ..Style::from(theme) })
-    }
-
-    /// The diagram with its title, to be painted in any format.
-    #[must_use]
-    pub fn still(&self, size: Option<Point>) -> Still {
-        let (picture, _) = self.figure().lay_out(size.unwrap_or_else(|| self.slide_size()));
-        let title = if self.title.is_empty() { plain("diagram-title") } else { self.title.clone() };
-        Still::new(picture, title)
     }
 
     /// In a story, timestamps appear as their events take place, and conclusions after the last.
