@@ -7,6 +7,7 @@ mod function_length;
 mod html_lists;
 mod imports;
 mod layers;
+mod methods;
 mod protocols;
 mod line_lengths_and_machine_paths;
 mod named_files;
@@ -89,6 +90,9 @@ const RULES: &[Rule] = &[
         named_files::broken_links(workspace.maintained(), |path| paths::in_repo(path).exists())
     }),
     ("imports between folders run one way", |workspace| layers::violations(&workspace.sources)),
+    ("only the folder that defines a type gives it methods", |workspace| {
+        methods::outside_their_folders(&workspace.sources)
+    }),
     ("a list in the page does not shift its siblings", |workspace| {
         html_lists::after_siblings(&workspace.sources)
     }),

@@ -5,7 +5,7 @@ use super::{story_results, tour_results};
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::tour_place::TourPlace;
 use crate::base::lab::Session;
-use crate::opening::scenario_loading::LoadOutcome;
+use crate::opening::scenario_loading::{LoadOutcome, load_and_read};
 use crate::state::progress;
 use crate::state::tours::{self, LISTINGS};
 use crate::state::waiting_work::WaitingWork;
@@ -53,7 +53,7 @@ async fn note_line(line: &str) -> Result<(), Failure> {
         tour::load(&mut ScenarioRequest { tour: Some(place), ..request }, None).await
     } else {
         let request = ScenarioRequest::link(origin.to_owned());
-        request.load_and_read(|| Box::pin(async { true })).await
+        load_and_read(&request, || Box::pin(async { true })).await
     };
     let LoadOutcome::Scenario(read) = outcome else { return Err(Failure::Unavailable) };
     let session = read.ok().and_then(|story| Session::open(story).ok()).ok_or(Failure::Unusable)?;

@@ -21,7 +21,7 @@ use crate::browser::{engine, page_url};
 use crate::concepts::visits;
 use crate::glossary;
 use crate::opening::host_results;
-use crate::opening::scenario_loading::{LoadOutcome, LoadSwarmPage};
+use crate::opening::scenario_loading::{LoadOutcome, LoadSwarmPage, load_and_read};
 use crate::playground::reached_goals::load_keeper;
 use faultline_lab::course::{
     Course, CourseFile, FileKind, ID_CHARS, Item, Receipt, is_submitted_file,
@@ -106,7 +106,7 @@ async fn open(
         Target::Screen(screen, notice) => (screen, notice),
         Target::Other(bytes) => {
             let file = ScenarioRequest::file(bytes);
-            let outcome = file.load_and_read(load_swarm_page).await;
+            let outcome = load_and_read(&file, load_swarm_page).await;
             return Ok((file, outcome));
         }
     };
@@ -130,7 +130,7 @@ async fn open(
         visits::IS_FOR_HOST.set(is_by_host);
         let outcome = match tour_item::load(&screen, &mut shown).await {
             Some(outcome) => outcome,
-            None => shown.load_and_read(load_swarm_page).await,
+            None => load_and_read(&shown, load_swarm_page).await,
         };
         visits::IS_FOR_HOST.set(false);
         // An item that does not open must not take the rest of its course with it.

@@ -4,6 +4,7 @@ use crate::actions::scenario_request::OpeningStatus;
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
 use crate::browser::unsaved_work;
+use crate::opening::scenario_loading::missing_title;
 use crate::widgets::shared_widgets::close_button;
 use yew::prelude::*;
 
@@ -17,30 +18,28 @@ pub(crate) fn loading_text(protocol: &str) -> String {
     words::say("page-loading", &[("protocol", protocol.into())])
 }
 
-impl OpeningStatus {
-    /// The message that something is being loaded, or cannot be.
-    pub(crate) fn view(&self, send: &Callback<UserAction>) -> Html {
-        match self {
-            Self::Hidden => Html::default(),
-            Self::Slow(text) => loading_banner(text.clone()),
-            Self::NoScript(reason) => html! {
-                <div class="banner" role="alert">
-                    <p>{ reason }</p>
-                    <button type="button" class="secondary-button"
-                        onclick={send.reform(|_| UserAction::Save)}>
-                        { words::plain("page-no-script-save") }
-                    </button>
-                    { close_button(send.reform(|_| UserAction::ShowOpening(Self::Hidden))) }
-                </div>
-            },
-            Self::Failed(request) => {
-                let again = request.clone();
-                let try_again = send.reform(move |_| UserAction::Request(again.clone()));
-                let wanted = request.clone();
-                let reload = send.reform(move |_| UserAction::Reload(wanted.clone()));
-                let close = send.reform(|_| UserAction::ShowOpening(Self::Hidden));
-                not_loaded_banner(request.protocol_title(), try_again, reload, close)
-            }
+/// The message that something is being loaded, or cannot be.
+pub(crate) fn opening_banner(status: &OpeningStatus, send: &Callback<UserAction>) -> Html {
+    match status {
+        OpeningStatus::Hidden => Html::default(),
+        OpeningStatus::Slow(text) => loading_banner(text.clone()),
+        OpeningStatus::NoScript(reason) => html! {
+            <div class="banner" role="alert">
+                <p>{ reason }</p>
+                <button type="button" class="secondary-button"
+                    onclick={send.reform(|_| UserAction::Save)}>
+                    { words::plain("page-no-script-save") }
+                </button>
+                { close_button(send.reform(|_| UserAction::ShowOpening(OpeningStatus::Hidden))) }
+            </div>
+        },
+        OpeningStatus::Failed(request) => {
+            let again = request.clone();
+            let try_again = send.reform(move |_| UserAction::Request(again.clone()));
+            let wanted = request.clone();
+            let reload = send.reform(move |_| UserAction::Reload(wanted.clone()));
+            let close = send.reform(|_| UserAction::ShowOpening(OpeningStatus::Hidden));
+            not_loaded_banner(missing_title(request), try_again, reload, close)
         }
     }
 }

@@ -11,7 +11,7 @@ use crate::browser::clock::end_of_task;
 use crate::browser::page_url::ViewOptions;
 use crate::opening::host_messages::host_messages;
 use crate::opening::local_files;
-use crate::opening::scenario_loading::{LoadOutcome, LoadSwarmPage};
+use crate::opening::scenario_loading::{LoadOutcome, LoadSwarmPage, load_request};
 use crate::state::lab_handle::LabHandle;
 use faultline_lab::describe;
 use faultline_wasm::host_message::{HostRequest, MessageToHost, OutgoingMessage};
@@ -207,7 +207,7 @@ async fn pass_on(value: &JsValue, mut message: ReceivedRequest, load_swarm_page:
     let mut scenario = requested_scenario(&message.request);
     if let Some(scenario) = &mut scenario {
         scenario.adds_to_history = false;
-        match scenario.load(load_swarm_page, || {}).await {
+        match load_request(&mut scenario, load_swarm_page, || {}).await {
             LoadOutcome::Scenario(read) => {
                 if let Err(reason) = &*read {
                     return refuse(value, reason);

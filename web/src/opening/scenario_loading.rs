@@ -75,250 +75,253 @@ impl LoadOutcome {
     }
 }
 
-impl ScenarioRequest {
-    /// Loads what the scenario needs, and reads it. `when_slow` is called if that takes a while.
-    pub(crate) async fn load(
-        &mut self,
-        load_swarm_page: LoadSwarmPage,
-        when_slow: impl FnOnce() + 'static,
-    ) -> LoadOutcome {
-        let number = LATEST.get().wrapping_add(1);
-        LATEST.set(number);
-        let is_latest = move || LATEST.get() == number;
-        let timer = Timeout::new(SLOW_MS, move || {
-            if is_latest() {
-                when_slow();
-            }
-        });
-        // The history gets the links of the run that is left and of the new one. Without the writer
-        // the scenario still opens.
-        if self.adds_to_history {
-            link_writer::load().await;
+/// Loads what the scenario needs, and reads it. `when_slow` is called if that takes a while.
+pub(crate) async fn load_request(
+    request: &mut ScenarioRequest,
+    load_swarm_page: LoadSwarmPage,
+    when_slow: impl FnOnce() + 'static,
+) -> LoadOutcome {
+    let number = LATEST.get().wrapping_add(1);
+    LATEST.set(number);
+    let is_latest = move || LATEST.get() == number;
+    let timer = Timeout::new(SLOW_MS, move || {
+        if is_latest() {
+            when_slow();
         }
-        let mut loaded = LoadOutcome::Unavailable;
-        if let Some(load_tour) = LOAD_TOUR.get().filter(|_| self.source.is_tour()) {
-            loaded = load_tour(self, None).await;
-        } else if !self.asks_to_write() {
-            loaded = self.load_and_read(load_swarm_page).await;
-            if let (Some(load_tour), Some(run)) = (LOAD_TOUR.get(), self.what_if_of_tour(&loaded)) {
-                loaded = load_tour(self, Some(run)).await;
-            }
-        }
-        if let Some(load_course) = LOAD_COURSE.get().filter(|_| self.source.is_about_courses()) {
-            loaded = load_course(self, load_swarm_page).await;
-        } else if let Some(load_script) = LOAD_SCRIPT.get()
-            && (self.asks_to_write() || loaded.may_be_wrong_script())
-        {
-            loaded = load_script(self, loaded).await;
-        }
-        drop(timer);
-        if is_latest() { loaded } else { LoadOutcome::Superseded }
+    });
+    // The history gets the links of the run that is left and of the new one. Without the writer
+    // the scenario still opens.
+    if request.adds_to_history {
+        link_writer::load().await;
     }
-
-    /// The run that was loaded, if its link names the tour in which it was made.
-    fn what_if_of_tour(&self, loaded: &LoadOutcome) -> Option<Scenario> {
-        let (Source::Link(text), LoadOutcome::Scenario(read)) = (&self.source, loaded) else {
-            return None;
-        };
-        link::tour_of_what_if(text).and_then(|_| (**read).clone().ok())
-    }
-
-    /// Loads what the scenario needs and reads it, whatever is asked for meanwhile.
-    pub(crate) async fn load_and_read(&self, load_swarm_page: LoadSwarmPage) -> LoadOutcome {
-        let Source::ConceptsPage(place) = &self.source else {
-            return self.source.load_and_read(load_swarm_page).await;
-        };
-        match concepts::fetch(place.clone()).await {
-            Fetched::Place(link) => Source::Link(link).load_and_read(load_swarm_page).await,
-            Fetched::Unknown(reason) => LoadOutcome::Scenario(Box::new(Err(reason))),
-            Fetched::Unavailable => LoadOutcome::Unavailable,
+    let mut loaded = LoadOutcome::Unavailable;
+    if let Some(load_tour) = LOAD_TOUR.get().filter(|_| is_tour(&request.source)) {
+        loaded = load_tour(request, None).await;
+    } else if !request.asks_to_write() {
+        loaded = load_and_read(request, load_swarm_page).await;
+        if let (Some(load_tour), Some(run)) = (LOAD_TOUR.get(), what_if_of_tour(request, &loaded)) {
+            loaded = load_tour(request, Some(run)).await;
         }
     }
-
-    /// Loads the scenario and tells the page how that went. A page that has been replaced meanwhile
-    /// does not hear it.
-    pub(crate) fn open(mut self, load_swarm_page: LoadSwarmPage, send: Callback<UserAction>) {
-        spawn_local(async move {
-            let (slow, text) = (send.clone(), self.loading_sentence());
-            let when_slow = move || slow.emit(UserAction::ShowOpening(OpeningStatus::Slow(text)));
-            match self.load(load_swarm_page, when_slow).await {
-                LoadOutcome::Scenario(scenario) => send.emit(UserAction::Open(self, scenario)),
-                LoadOutcome::Unavailable => {
-                    send.emit(UserAction::ShowOpening(OpeningStatus::Failed(self)));
-                }
-                LoadOutcome::Superseded => {}
-            }
-        });
+    if let Some(load_course) = LOAD_COURSE.get().filter(|_| is_about_courses(&request.source)) {
+        loaded = load_course(request, load_swarm_page).await;
+    } else if let Some(load_script) = LOAD_SCRIPT.get()
+        && (request.asks_to_write() || loaded.may_be_wrong_script())
+    {
+        loaded = load_script(request, loaded).await;
     }
+    drop(timer);
+    if is_latest() { loaded } else { LoadOutcome::Superseded }
+}
 
-    /// Reads the scenario, for which its protocol has to be loaded.
-    pub(crate) fn read(&self) -> Result<Scenario, String> {
-        self.source.read()
-    }
+/// The run that was loaded, if its link names the tour in which it was made.
+fn what_if_of_tour(request: &ScenarioRequest, loaded: &LoadOutcome) -> Option<Scenario> {
+    let (Source::Link(text), LoadOutcome::Scenario(read)) = (&request.source, loaded) else {
+        return None;
+    };
+    link::tour_of_what_if(text).and_then(|_| (**read).clone().ok())
+}
 
-    /// A warning about a part of the link that could not be understood.
-    pub(crate) fn unknown_part(&self) -> Option<String> {
-        match &self.source {
-            _ if self.warning.is_some() => self.warning.clone(),
-            _ if self.script.is_some() || self.asks_to_write() || self.source.is_tour() => None,
-            Source::Link(fragment) => {
-                let nearest = link::with_nearest_size(fragment);
-                words::join_sentences([
-                    nearest.map(|(_, said)| said),
-                    unknown_fragment_text(fragment),
-                ])
-            }
-            Source::File(bytes) => unknown_fragment_text(&(scenario_files::loaded()?.link)(bytes)?),
-            Source::ConceptsPage(_) | Source::FirstScreen => None,
-        }
-    }
-
-    /// The fragment of a link to the scenario.
-    pub(crate) fn fragment(&self) -> String {
-        if let Some(place) = &self.course {
-            return place.fragment.clone();
-        }
-        match &self.source {
-            Source::Link(text) => text.trim_start_matches('#').to_owned(),
-            Source::File(bytes) => {
-                match (link_writer::loaded(), self.read(), str::from_utf8(bytes)) {
-                    (Some(writer), Ok(scenario), _) => (writer.scenario)(&scenario),
-                    // What reads it is not loaded. Only JSON fits into a link as it is.
-                    (Some(writer), _, Ok(json)) if json.starts_with('{') => (writer.json)(json),
-                    _ => page_url::fragment(),
-                }
-            }
-            Source::ConceptsPage(place) => place.fragment(),
-            Source::FirstScreen => String::new(),
-        }
-    }
-
-    /// What the user is told while it is being loaded.
-    pub(crate) fn loading_sentence(&self) -> String {
-        let title = self.source.missing_protocol().map(protocol_title);
-        title.map_or_else(|| words::plain("page-loading-part"), |title| loading_text(&title))
-    }
-
-    /// The title of the protocol that has to be loaded.
-    pub(crate) fn protocol_title(&self) -> String {
-        self.source.missing_protocol().map_or_else(|| words::plain("page-scenario"), protocol_title)
+/// Loads what the scenario needs and reads it, whatever is asked for meanwhile.
+pub(crate) async fn load_and_read(
+    request: &ScenarioRequest,
+    load_swarm_page: LoadSwarmPage,
+) -> LoadOutcome {
+    let Source::ConceptsPage(place) = &request.source else {
+        return load_source(&request.source, load_swarm_page).await;
+    };
+    match concepts::fetch(place.clone()).await {
+        Fetched::Place(link) => load_source(&Source::Link(link), load_swarm_page).await,
+        Fetched::Unknown(reason) => LoadOutcome::Scenario(Box::new(Err(reason))),
+        Fetched::Unavailable => LoadOutcome::Unavailable,
     }
 }
 
-impl Source {
-    async fn load_and_read(&self, load_swarm_page: LoadSwarmPage) -> LoadOutcome {
-        if matches!(self, Self::Link(text) if link::needs_player(text))
-            && !script_player::load().await
-            // A tour may have brought the player too.
-            && !faultline_lab::script::has_player()
-        {
-            return LoadOutcome::Unavailable;
-        }
-        let is_file = match self {
-            Self::Link(link) => link.trim_start_matches('#') == "p=recording",
-            source => matches!(source, Self::File(_)),
-        };
-        if is_file && !scenario_files::load().await {
-            return LoadOutcome::Unavailable;
-        }
-        let files = scenario_files::loaded().filter(|_| is_file);
-        if let Some(loading) = files.and_then(|files| (files.trace)(self)) {
-            return loading.await;
-        }
-        if let Some(protocol) = self.missing_protocol()
-            && !self.load_protocol(protocol).await
-        {
-            return LoadOutcome::Unavailable;
-        }
-        let mut scenario = self.read();
-        if let (Self::Link(text), true) = (self, scenario.is_err())
-            && text.contains("n=")
-            && let Some((nearest, _)) = link::with_nearest_size(text)
-        {
-            scenario = Ok(nearest);
-        }
-        if scenario.as_ref().is_ok_and(|it| it.script().is_some()) {
-            // Without the player the run still opens, but a check that fails is not reported.
-            script_player::load().await;
-        }
-        if let Ok(scenario) = &scenario
-            && !load_views(scenario).await
-        {
-            return LoadOutcome::Unavailable;
-        }
-        if scenario.as_ref().is_ok_and(may_quote_other_parts) {
-            // Without them its texts are shown as they were written.
-            let _ = loader::quoted_translations().await;
-        }
-        let load_editor = match scenario.as_ref().map(|it| it.protocol.as_str()) {
-            Ok(faultline_lab::code::PROTOCOL) => LOAD_CODE.get(),
-            Ok(faultline_lab::diagram::PROTOCOL) => LOAD_DIAGRAM.get(),
-            _ => None,
-        };
-        if let Some(load_editor) = load_editor
-            && !load_editor().await
-        {
-            return LoadOutcome::Unavailable;
-        }
-        if scenario.as_ref().is_ok_and(Scenario::is_swarm) && !load_swarm_page().await {
-            return LoadOutcome::Unavailable;
-        }
-        LoadOutcome::Scenario(Box::new(scenario))
-    }
-
-    /// A link to the start of a playground needs none of the protocol's stories.
-    async fn load_protocol(&self, protocol: &str) -> bool {
-        let names_start = |link: &str| {
-            let scene = link.split('&').find_map(|part| part.strip_prefix("scene="));
-            scene.is_some_and(|scene| STARTS.contains(&scene))
-        };
-        match self {
-            Self::Link(link) if names_start(link) => load_playground(protocol).await,
-            _ => load_protocol(protocol).await,
-        }
-    }
-
-    fn is_tour(&self) -> bool {
-        let names_tour = |fragment: String| fragment.starts_with(TOUR_PREFIX);
-        matches!(self, Self::Link(text) if link::clean(text).is_ok_and(names_tour))
-    }
-
-    /// For a file this is known once the reader of files is loaded.
-    fn is_about_courses(&self) -> bool {
-        match self {
-            Self::Link(text) => {
-                let begins = |link: &str| text.trim_start_matches('#').starts_with(link);
-                link::is_course(text) || begins(COURSES_LINK) || begins(PRACTICE_LINK)
+/// Loads the scenario and tells the page how that went. A page that has been replaced meanwhile
+/// does not hear it.
+pub(crate) fn open_request(
+    mut request: ScenarioRequest,
+    load_swarm_page: LoadSwarmPage,
+    send: Callback<UserAction>,
+) {
+    spawn_local(async move {
+        let (slow, text) = (send.clone(), loading_sentence(&request));
+        let when_slow = move || slow.emit(UserAction::ShowOpening(OpeningStatus::Slow(text)));
+        match load_request(&mut request, load_swarm_page, when_slow).await {
+            LoadOutcome::Scenario(scenario) => send.emit(UserAction::Open(request, scenario)),
+            LoadOutcome::Unavailable => {
+                send.emit(UserAction::ShowOpening(OpeningStatus::Failed(request)));
             }
-            Self::File(bytes) => {
-                scenario_files::loaded().is_some_and(|it| (it.is_about_courses)(bytes))
-            }
-            Self::ConceptsPage(_) | Self::FirstScreen => false,
+            LoadOutcome::Superseded => {}
         }
-    }
+    });
+}
 
-    fn read(&self) -> Result<Scenario, String> {
-        match self {
-            Self::Link(fragment) => link::decode(fragment),
-            Self::File(bytes) => match scenario_files::loaded() {
-                Some(files) => return (files.scenario)(bytes),
-                None => return Err(words::plain("page-file-unreadable")),
-            },
-            // Its scenario is known only after its text is fetched.
-            Self::ConceptsPage(_) => link::decode(""),
-            Self::FirstScreen => faultline_lab::first_screen_scenario(),
-        }
-        .map_err(|error| error.to_string())
-    }
+/// Reads the scenario, for which its protocol has to be loaded.
+pub(crate) fn read_request(request: &ScenarioRequest) -> Result<Scenario, String> {
+    read_source(&request.source)
+}
 
-    fn missing_protocol(&self) -> Option<&'static str> {
-        match self {
-            Self::Link(fragment) => {
-                script_player::missing_protocol(fragment).or_else(|| missing_protocol(fragment))
-            }
-            Self::File(bytes) => (scenario_files::loaded()?.missing_protocol)(bytes),
-            Self::ConceptsPage(_) | Self::FirstScreen => None,
+/// A warning about a part of the link that could not be understood.
+pub(crate) fn unknown_part(request: &ScenarioRequest) -> Option<String> {
+    match &request.source {
+        _ if request.warning.is_some() => request.warning.clone(),
+        _ if request.script.is_some() || request.asks_to_write() || is_tour(&request.source) => {
+            None
         }
+        Source::Link(fragment) => {
+            let nearest = link::with_nearest_size(fragment);
+            words::join_sentences([nearest.map(|(_, said)| said), unknown_fragment_text(fragment)])
+        }
+        Source::File(bytes) => unknown_fragment_text(&(scenario_files::loaded()?.link)(bytes)?),
+        Source::ConceptsPage(_) | Source::FirstScreen => None,
+    }
+}
+
+/// The fragment of a link to the scenario.
+pub(crate) fn fragment_of(request: &ScenarioRequest) -> String {
+    if let Some(place) = &request.course {
+        return place.fragment.clone();
+    }
+    match &request.source {
+        Source::Link(text) => text.trim_start_matches('#').to_owned(),
+        Source::File(bytes) => {
+            match (link_writer::loaded(), read_request(request), str::from_utf8(bytes)) {
+                (Some(writer), Ok(scenario), _) => (writer.scenario)(&scenario),
+                // What reads it is not loaded. Only JSON fits into a link as it is.
+                (Some(writer), _, Ok(json)) if json.starts_with('{') => (writer.json)(json),
+                _ => page_url::fragment(),
+            }
+        }
+        Source::ConceptsPage(place) => place.fragment(),
+        Source::FirstScreen => String::new(),
+    }
+}
+
+/// What the user is told while it is being loaded.
+pub(crate) fn loading_sentence(request: &ScenarioRequest) -> String {
+    let title = protocol_missing_for(&request.source).map(protocol_title);
+    title.map_or_else(|| words::plain("page-loading-part"), |title| loading_text(&title))
+}
+
+/// The title of the protocol that has to be loaded.
+pub(crate) fn missing_title(request: &ScenarioRequest) -> String {
+    protocol_missing_for(&request.source)
+        .map_or_else(|| words::plain("page-scenario"), protocol_title)
+}
+
+async fn load_source(source: &Source, load_swarm_page: LoadSwarmPage) -> LoadOutcome {
+    if matches!(source, Source::Link(text) if link::needs_player(text))
+        && !script_player::load().await
+        // A tour may have brought the player too.
+        && !faultline_lab::script::has_player()
+    {
+        return LoadOutcome::Unavailable;
+    }
+    let is_file = match source {
+        Source::Link(link) => link.trim_start_matches('#') == "p=recording",
+        other => matches!(other, Source::File(_)),
+    };
+    if is_file && !scenario_files::load().await {
+        return LoadOutcome::Unavailable;
+    }
+    let files = scenario_files::loaded().filter(|_| is_file);
+    if let Some(loading) = files.and_then(|files| (files.trace)(source)) {
+        return loading.await;
+    }
+    if let Some(protocol) = protocol_missing_for(source)
+        && !load_protocol_for(source, protocol).await
+    {
+        return LoadOutcome::Unavailable;
+    }
+    let mut scenario = read_source(source);
+    if let (Source::Link(text), true) = (source, scenario.is_err())
+        && text.contains("n=")
+        && let Some((nearest, _)) = link::with_nearest_size(text)
+    {
+        scenario = Ok(nearest);
+    }
+    if scenario.as_ref().is_ok_and(|it| it.script().is_some()) {
+        // Without the player the run still opens, but a check that fails is not reported.
+        script_player::load().await;
+    }
+    if let Ok(scenario) = &scenario
+        && !load_views(scenario).await
+    {
+        return LoadOutcome::Unavailable;
+    }
+    if scenario.as_ref().is_ok_and(may_quote_other_parts) {
+        // Without them its texts are shown as they were written.
+        let _ = loader::quoted_translations().await;
+    }
+    let load_editor = match scenario.as_ref().map(|it| it.protocol.as_str()) {
+        Ok(faultline_lab::code::PROTOCOL) => LOAD_CODE.get(),
+        Ok(faultline_lab::diagram::PROTOCOL) => LOAD_DIAGRAM.get(),
+        _ => None,
+    };
+    if let Some(load_editor) = load_editor
+        && !load_editor().await
+    {
+        return LoadOutcome::Unavailable;
+    }
+    if scenario.as_ref().is_ok_and(Scenario::is_swarm) && !load_swarm_page().await {
+        return LoadOutcome::Unavailable;
+    }
+    LoadOutcome::Scenario(Box::new(scenario))
+}
+
+/// A link to the start of a playground needs none of the protocol's stories.
+async fn load_protocol_for(source: &Source, protocol: &str) -> bool {
+    let names_start = |link: &str| {
+        let scene = link.split('&').find_map(|part| part.strip_prefix("scene="));
+        scene.is_some_and(|scene| STARTS.contains(&scene))
+    };
+    match source {
+        Source::Link(link) if names_start(link) => load_playground(protocol).await,
+        _ => load_protocol(protocol).await,
+    }
+}
+
+fn is_tour(source: &Source) -> bool {
+    let names_tour = |fragment: String| fragment.starts_with(TOUR_PREFIX);
+    matches!(source, Source::Link(text) if link::clean(text).is_ok_and(names_tour))
+}
+
+/// For a file this is known once the reader of files is loaded.
+fn is_about_courses(source: &Source) -> bool {
+    match source {
+        Source::Link(text) => {
+            let begins = |link: &str| text.trim_start_matches('#').starts_with(link);
+            link::is_course(text) || begins(COURSES_LINK) || begins(PRACTICE_LINK)
+        }
+        Source::File(bytes) => {
+            scenario_files::loaded().is_some_and(|it| (it.is_about_courses)(bytes))
+        }
+        Source::ConceptsPage(_) | Source::FirstScreen => false,
+    }
+}
+
+fn read_source(source: &Source) -> Result<Scenario, String> {
+    match source {
+        Source::Link(fragment) => link::decode(fragment),
+        Source::File(bytes) => match scenario_files::loaded() {
+            Some(files) => return (files.scenario)(bytes),
+            None => return Err(words::plain("page-file-unreadable")),
+        },
+        // Its scenario is known only after its text is fetched.
+        Source::ConceptsPage(_) => link::decode(""),
+        Source::FirstScreen => faultline_lab::first_screen_scenario(),
+    }
+    .map_err(|error| error.to_string())
+}
+
+fn protocol_missing_for(source: &Source) -> Option<&'static str> {
+    match source {
+        Source::Link(fragment) => {
+            script_player::missing_protocol(fragment).or_else(|| missing_protocol(fragment))
+        }
+        Source::File(bytes) => (scenario_files::loaded()?.missing_protocol)(bytes),
+        Source::ConceptsPage(_) | Source::FirstScreen => None,
     }
 }
 

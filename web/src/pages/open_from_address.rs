@@ -10,7 +10,8 @@ use crate::browser::page_url::{self, ViewOptions};
 use crate::browser::theme::Theme;
 use crate::browser::{history, loader, mount_page};
 use crate::opening::scenario_loading::{
-    LOAD_CODE, LOAD_COURSE, LOAD_DIAGRAM, LOAD_SCRIPT, LOAD_TOUR, LoadOutcome,
+    LOAD_CODE, LOAD_COURSE, LOAD_DIAGRAM, LOAD_SCRIPT, LOAD_TOUR, LoadOutcome, load_request,
+    loading_sentence, unknown_part,
 };
 use crate::opening::warnings::{cannot_open, failed_check_text, invalid_options_text};
 use crate::pages::left_runs::Kept;
@@ -58,10 +59,10 @@ pub(crate) async fn open_initial_scenario() {
     LOAD_TOUR.set(Some(tour::load));
     PREFERS_RUN.set(!loader::has_first_screen());
     let mut request = ScenarioRequest::address();
-    let sentence = request.loading_sentence();
+    let sentence = loading_sentence(&request);
     let when_slow = move || first_paint::show_sentence(&sentence);
-    let loaded = request.load(swarm::load, when_slow).await;
-    let mut banner = join_sentences([request.unknown_part(), invalid_options_text(&view_options)]);
+    let loaded = load_request(&mut request, swarm::load, when_slow).await;
+    let mut banner = join_sentences([unknown_part(&request), invalid_options_text(&view_options)]);
     let mut opening = OpeningStatus::Hidden;
     let reason = match loaded {
         LoadOutcome::Scenario(scenario) => match *scenario {
@@ -123,7 +124,7 @@ async fn show_other_page(
     request: &ScenarioRequest,
 ) -> Result<(), String> {
     course_place::enter(request.course.as_ref());
-    let banner = request.unknown_part();
+    let banner = unknown_part(request);
     // These options are about the scenario with which the page was opened.
     let view_options = ViewOptions {
         speed: None,

@@ -15,6 +15,7 @@ use crate::browser::page_url::{self, ViewOptions};
 use crate::browser::unsaved_work::{self, Unsaved};
 use crate::dialog::OpenDialog;
 use crate::opening::host_page::{HostPage, ReceivedRequest};
+use crate::opening::scenario_loading::{fragment_of, open_request, unknown_part};
 use crate::state::column::Column;
 use faultline_wasm::host_message::{HostRequest, MessageToHost};
 use yew::Callback;
@@ -164,7 +165,7 @@ pub(super) trait Page {
         left_runs::add_script(&mut request);
         self.common().opening = OpeningStatus::Hidden;
         self.show_dialog(None);
-        request.open(swarm::load, self.common().send.clone());
+        open_request(request, swarm::load, self.common().send.clone());
     }
 
     /// Shows that a scenario is being loaded, or could not be.
@@ -173,7 +174,7 @@ pub(super) trait Page {
             OpeningStatus::Failed(request) => {
                 // A file is not in the address, and would not open after a reload.
                 if !self.is_changed() && !request.is_file() {
-                    page_url::reload_if_updated(&request.fragment());
+                    page_url::reload_if_updated(&fragment_of(&request));
                 }
                 self.common().banner = None;
                 self.show_dialog(None);
@@ -208,7 +209,7 @@ pub(super) trait Page {
         match scenario {
             Ok(scenario) if scenario.is_swarm() != Self::SHOWS_SWARMS => {
                 if request.adds_to_history && !view_options.embed {
-                    page_url::push_fragment(&request.fragment());
+                    page_url::push_fragment(&fragment_of(request));
                 }
                 leave_page(&self.common().send, scenario, view_options, request);
             }
@@ -233,11 +234,11 @@ pub(super) trait Page {
             self.opened(request, view_options);
         }
         let common = self.common();
-        common.banner = join_sentences([common.banner.take(), request.unknown_part()]);
+        common.banner = join_sentences([common.banner.take(), unknown_part(request)]);
         common.column.close();
         if opened && request.adds_to_history {
             let own = self.fragment().filter(|_| request.course.is_none());
-            let fragment = own.unwrap_or_else(|| request.fragment());
+            let fragment = own.unwrap_or_else(|| fragment_of(request));
             self.common().address_bar.push(&fragment);
         }
     }

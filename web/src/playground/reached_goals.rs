@@ -7,7 +7,7 @@ use crate::base::lab::{NodeId, Scenario, Session};
 use crate::browser::chunk::chunk;
 use crate::browser::clock;
 use crate::opening::link_writing::link_writer;
-use crate::opening::scenario_loading::LoadOutcome;
+use crate::opening::scenario_loading::{LoadOutcome, load_and_read};
 use crate::state::lab_handle::{LabHandle, OpenRun};
 use crate::state::progress;
 use crate::state::waiting_work::WaitingWork;
@@ -80,7 +80,7 @@ async fn keep_line(line: &str) -> bool {
     let fields: Vec<&str> = line.split('\t').collect();
     let [goal, node, link] = fields[..] else { return true };
     let request = ScenarioRequest::link(link.to_owned());
-    let outcome = request.load_and_read(|| Box::pin(async { true })).await;
+    let outcome = load_and_read(&request, || Box::pin(async { true })).await;
     let LoadOutcome::Scenario(read) = outcome else { return false };
     let Ok(run) = *read else { return true };
     let is_loaded = load_playground(&run.protocol).await;

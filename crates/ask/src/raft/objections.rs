@@ -1,7 +1,7 @@
 //! Reasons in the paper's terms why a situation cannot occur. None of them needs a search.
 
 use super::rules::{
-    Log, before, branches, electorate, highest_term, last_term, majority, rank, shared, those,
+    before, branches, electorate, highest_term, last_term, majority, rank, shared, those,
 };
 use crate::answer::{Column, Place};
 use crate::state::{Logs, node_id};
@@ -20,16 +20,6 @@ impl Objection {
     fn new(text: String, cells: impl IntoIterator<Item = (usize, Column)>) -> Self {
         let place = |(server, column)| Place { node: node_id(server), column };
         Self { text, marked: cells.into_iter().map(place).collect() }
-    }
-}
-
-impl Logs {
-    pub(super) fn logs(&self) -> Vec<Log> {
-        self.servers.iter().map(|server| server.log.clone()).collect()
-    }
-
-    pub(super) fn listed(&self, servers: &[usize]) -> String {
-        list(servers.iter().map(|server| self.name(*server)))
     }
 }
 

@@ -97,17 +97,6 @@ pub(super) fn highest_term(servers: &[Server]) -> u32 {
     servers.iter().flat_map(|it| it.log.iter().copied().chain(it.term)).max().unwrap_or(0)
 }
 
-impl Server {
-    /// Whether it can have taken part in a term.
-    pub(super) fn may_have_reached(&self, term: u32) -> bool {
-        self.term.is_none_or(|own| own >= term)
-    }
-
-    pub(super) fn vote_in(&self, term: u32) -> Option<usize> {
-        self.vote.filter(|_| self.term == Some(term)).map(|vote| vote.index())
-    }
-}
-
 /// For whom a server is known to have voted in a term. A candidate has voted for itself.
 pub(super) fn known_vote(servers: &[Server], voter: usize, term: u32) -> Option<usize> {
     let is_candidate = servers.iter().any(|it| it.vote_in(term) == Some(voter));

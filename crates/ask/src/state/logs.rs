@@ -2,6 +2,7 @@
 
 use super::presence::{Presence, faults};
 use super::{named_scenario, node_id};
+use crate::texts::list;
 use faultline_core::{Error, NodeId, Scenario};
 use serde_json::json;
 
@@ -23,6 +24,17 @@ pub(crate) struct Server {
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) struct Logs {
     pub(crate) servers: Vec<Server>,
+}
+
+impl Server {
+    /// Whether it can have taken part in a term.
+    pub(crate) fn may_have_reached(&self, term: u32) -> bool {
+        self.term.is_none_or(|own| own >= term)
+    }
+
+    pub(crate) fn vote_in(&self, term: u32) -> Option<usize> {
+        self.vote.filter(|_| self.term == Some(term)).map(|vote| vote.index())
+    }
 }
 
 impl Logs {
@@ -66,5 +78,13 @@ impl Logs {
         }
         scenario.inputs = faults(self.servers.iter().map(|server| server.presence));
         scenario.checked()
+    }
+
+    pub(crate) fn logs(&self) -> Vec<Vec<u32>> {
+        self.servers.iter().map(|server| server.log.clone()).collect()
+    }
+
+    pub(crate) fn listed(&self, servers: &[usize]) -> String {
+        list(servers.iter().map(|server| self.name(*server)))
     }
 }

@@ -1,7 +1,7 @@
 //! The rule that imports between the folders of a crate run one way.
 //!
-//! The orders stand in the section “Layers” of each README. The rule sees paths, not
-//! types: the call of a method that a later folder adds to a type escapes it.
+//! The orders stand in the section “Layers” of each README. The rule sees paths, not types,
+//! so it relies on `methods.rs`: no later folder can add a method to an earlier type.
 
 use super::RepoFile;
 use super::imports::{Import, declared_uses, from_root, imports, is_test_module};
@@ -15,8 +15,15 @@ const ROOT_FILES: [&str; 3] = ["lib.rs", "main.rs", "mod.rs"];
 struct LayeredFolder<'a> {
     /// Its path from the root of the repository, with a `/` at the end.
     path: &'a str,
-    /// The names of the modules in each layer, the lowest layer first.
-    layers: Vec<Vec<&'a str>>,
+    /// The lowest layer comes first.
+    layers: Vec<Layer<'a>>,
+}
+
+/// A line of an order.
+struct Layer<'a> {
+    modules: Vec<&'a str>,
+    /// Whether its modules are one part, and so may import each other.
+    is_joined: bool,
 }
 
 /// Imports that point the wrong way, modules in no layer, and layers that do not exist.
@@ -29,18 +36,28 @@ pub(super) fn violations(sources: &[RepoFile]) -> Vec<String> {
     folders.iter().flat_map(|folder| folder.violations(sources)).collect()
 }
 
+/// The folders whose parts a README puts in an order, each with a `/` at the end.
+pub(super) fn layered_folders(sources: &[RepoFile]) -> Vec<&str> {
+    let documents = sources.iter().filter(|source| source.path.ends_with(README));
+    documents.flat_map(|document| read_orders(&document.text)).map(|folder| folder.path).collect()
+}
+
 /// Reads the first fenced block of the section. A line that is not indented names a folder. Each
-/// line below it is a layer: it begins with its modules, `name/` or `name.rs`.
+/// line below it is a layer: it begins with its modules, `name/` or `name.rs`. A `+` between them
+/// joins them.
 fn read_orders(document: &str) -> Vec<LayeredFolder<'_>> {
     let section = document.lines().skip_while(|line| *line != HEADING).skip(1);
     let section = section.take_while(|line| !line.starts_with("## "));
     let block = section.skip_while(|line| !line.starts_with("```")).skip(1);
     let mut folders: Vec<LayeredFolder<'_>> = Vec::new();
     for line in block.take_while(|line| *line != "```").filter(|line| !line.is_empty()) {
-        let words = line.split_whitespace();
+        let is_joined = line.split_whitespace().nth(1) == Some("+");
+        let words = line.split_whitespace().filter(|word| *word != "+");
         let names = words.map_while(|word| word.strip_suffix('/').or(word.strip_suffix(".rs")));
         match folders.last_mut() {
-            Some(folder) if line.starts_with(' ') => folder.layers.push(names.collect()),
+            Some(folder) if line.starts_with(' ') => {
+                folder.layers.push(Layer { modules: names.collect(), is_joined });
+            }
             _ => folders.push(LayeredFolder { path: line.trim_end(), layers: Vec::new() }),
         }
     }
@@ -54,7 +71,8 @@ impl LayeredFolder<'_> {
             .filter_map(|source| Some((source.path.strip_prefix(self.path)?, source)))
             .collect();
         let has_module = |name: &str| files.iter().any(|(path, _)| top_module(path) == name);
-        let missing = self.layers.iter().flatten().filter(|name| !has_module(name));
+        let missing =
+            self.layers.iter().flat_map(|layer| &layer.modules).filter(|name| !has_module(name));
         let mut violations: Vec<String> = missing
             .map(|name| format!("{README} names {}{name}, which is not there", self.path))
             .collect();
@@ -92,8 +110,7 @@ impl LayeredFolder<'_> {
         let complaint = |import: Import| {
             let target = match self.origin(&import.path, root_uses) {
                 Origin::OtherCrate => return None,
-                Origin::Module(name) if name == own => return None,
-                Origin::Module(name) if self.layer_of(&name) < self.layer_of(own) => return None,
+                Origin::Module(name) if self.may_import(own, &name) => return None,
                 Origin::Module(name) => name,
                 Origin::Above => "what is above all layers".to_owned(),
             };
@@ -124,8 +141,14 @@ impl LayeredFolder<'_> {
         }
     }
 
+    fn may_import(&self, own: &str, other: &str) -> bool {
+        let [own_layer, other_layer] = [own, other].map(|module| self.layer_of(module));
+        let is_joined = own_layer.is_some_and(|layer| self.layers[layer].is_joined);
+        own == other || other_layer < own_layer || (other_layer == own_layer && is_joined)
+    }
+
     fn layer_of(&self, module: &str) -> Option<usize> {
-        self.layers.iter().position(|layer| layer.contains(&module))
+        self.layers.iter().position(|layer| layer.modules.contains(&module))
     }
 
     /// The path of the folder as a module of its crate.
@@ -145,7 +168,7 @@ enum Origin {
 }
 
 /// The module of the layered folder to which a file in it belongs.
-fn top_module(path: &str) -> &str {
+pub(super) fn top_module(path: &str) -> &str {
     let first = path.split('/').next().unwrap_or(path);
     first.strip_suffix(".rs").unwrap_or(first)
 }
@@ -226,6 +249,20 @@ mod tests {
         for path in ["low/tests.rs", "low/a/link_tests.rs", "bin/b.rs", "program/main.rs"] {
             assert_eq!(with_file(path, "use crate::top;"), [""; 0], "{path}");
         }
+    }
+
+    #[test]
+    fn joined_modules_may_import_each_other_and_no_later_one() {
+        let sources = [
+            file(README, "## Layers\n```\nc/src/\n  one/ + two/  words\n  top.rs\n```"),
+            file("c/src/one/mod.rs", "use crate::two::T;"),
+            file("c/src/two/mod.rs", "use crate::one::O;\nuse crate::top;"),
+            file("c/src/top.rs", "use crate::{one, two};"),
+        ];
+        assert_eq!(
+            violations(&sources),
+            ["c/src/two/mod.rs:2: two may not import top (crate::top)"]
+        );
     }
 
     #[test]

@@ -10,7 +10,7 @@ use crate::course::files::NamedFile;
 use crate::course::parts::{button, card, file_button, typed};
 use crate::glossary;
 use crate::opening::drafts::{self, Content, Draft};
-use crate::opening::scenario_loading::LoadOutcome;
+use crate::opening::scenario_loading::{LoadOutcome, load_and_read};
 use faultline_lab::course::{Item, KEY_EVENTS_MAX};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -147,7 +147,7 @@ fn concept_of(link: &str) -> Result<Item, String> {
 
 /// Loads what a scenario needs to be read, and reads it. A swarm is not shown here.
 async fn read(request: &ScenarioRequest) -> Result<Scenario, String> {
-    match request.load_and_read(|| Box::pin(async { true })).await {
+    match load_and_read(request, || Box::pin(async { true })).await {
         LoadOutcome::Scenario(scenario) => *scenario,
         LoadOutcome::Unavailable | LoadOutcome::Superseded => {
             Err(words::plain("page-course-offline"))

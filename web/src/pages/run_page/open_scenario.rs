@@ -12,6 +12,7 @@ use crate::dialog::dialogs;
 use crate::opening::host_messages::host_messages;
 use crate::opening::host_page::requested_scenario;
 use crate::opening::link_writing::{fragment_of, link_writer};
+use crate::opening::scenario_loading::{read_request, unknown_part};
 use crate::opening::warnings::{cannot_open, failed_check_text};
 use crate::pages::open_from_address::{leave_page, note_sender, open_session};
 use crate::pages::page::{CommonState, Page};
@@ -237,7 +238,7 @@ impl RunPage {
         request: &ScenarioRequest,
         view_options: &ViewOptions,
     ) -> Result<(), String> {
-        let scenario = request.read()?;
+        let scenario = read_request(request)?;
         if scenario.is_swarm() {
             leave_page(&self.common.send, scenario, view_options, request);
             return Ok(());
@@ -246,7 +247,7 @@ impl RunPage {
         self.replaced = None;
         course_place::enter(None);
         self.common.opening = OpeningStatus::Hidden;
-        self.common.banner = request.unknown_part();
+        self.common.banner = unknown_part(request);
         self.report_failed_check(view_options);
         self.enter(Screen::of(request));
         if view_options.is_figure() { self.start_figure(view_options) } else { Ok(()) }

@@ -6,7 +6,7 @@ use crate::base::words;
 use crate::browser::page_url;
 use crate::dialog::dialogs;
 use crate::dialog::run_overlays::OverlayProps;
-use crate::opening::banners::{loading_banner, not_loaded_banner};
+use crate::opening::banners::{loading_banner, not_loaded_banner, opening_banner};
 use crate::pages::page::Page;
 use crate::widgets::shared_widgets::banner;
 use faultline_lab::describe;
@@ -70,7 +70,7 @@ impl RunPage {
         html! {
             <>
                 { banner(send, self.common.banner.as_deref()) }
-                { self.common.opening.view(send) }
+                { opening_banner(&self.common.opening, send) }
                 { self.view_overlay_status(ctx) }
                 <div class="dialog-place">{ dialog.unwrap_or_default() }</div>
             </>

@@ -7,6 +7,7 @@ use crate::base::lab::{Command, Tempo, Time, link};
 use crate::base::words::join_sentences;
 use crate::browser::page_url::ViewOptions;
 use crate::opening::host_page::requested_scenario;
+use crate::opening::scenario_loading::{read_request, unknown_part};
 use crate::pages::open_from_address::leave_page;
 use crate::pages::page::Page;
 use faultline_wasm::host_message::{HostRequest, MessageToHost, State};
@@ -66,13 +67,13 @@ impl SwarmPage {
     }
 
     fn load(&mut self, request: &ScenarioRequest, view_options: &ViewOptions) -> MessageToHost {
-        match request.read() {
+        match read_request(request) {
             Ok(scenario) if scenario.is_swarm() => {
                 self.replace(Ok(scenario), view_options);
                 course_place::enter(None);
                 self.common.opening = OpeningStatus::Hidden;
                 self.common.banner =
-                    join_sentences([self.common.banner.take(), request.unknown_part()]);
+                    join_sentences([self.common.banner.take(), unknown_part(request)]);
             }
             Ok(run) => leave_page(&self.common.send, run, view_options, request),
             Err(message) => return MessageToHost::Error { code: "scenario", message },

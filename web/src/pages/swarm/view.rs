@@ -11,6 +11,7 @@ use crate::dialog::command_palette::{CommandPalette, PaletteEntry, other_pages, 
 use crate::dialog::help::Help;
 use crate::dialog::menus::{self, MenuPage, Subject};
 use crate::figure;
+use crate::opening::banners::opening_banner;
 use crate::pages::listen::drop_file;
 use crate::pages::page::{page_class, playground_class};
 use crate::reader::{announcer, story::Story};
@@ -241,7 +242,7 @@ impl SwarmPage {
         html! {
             <>
                 { banner(send, self.common.banner.as_deref()) }
-                { self.common.opening.view(send) }
+                { opening_banner(&self.common.opening, send) }
                 <div class="dialog-place">{ dialog.unwrap_or_default() }</div>
             </>
         }

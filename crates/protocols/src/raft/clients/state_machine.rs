@@ -153,6 +153,11 @@ impl StateMachine {
         }
         ClientAnswer::Done
     }
+
+    /// The number of records of a snapshot of this state machine.
+    pub(crate) fn record_count(&self) -> u32 {
+        u32::try_from(1 + self.variables.len() + self.sessions.len()).unwrap_or(u32::MAX)
+    }
 }
 
 impl Session {

@@ -97,7 +97,7 @@ impl PartialSnapshot {
     /// The snapshot, once all records have arrived.
     pub(crate) fn to_snapshot(&self, configuration: Configuration) -> Snapshot {
         let EntryId { index, term } = self.last;
-        let machine = StateMachine::of_records(self.records.iter());
+        let machine = machine_of(self.records.iter());
         Snapshot { index, term, machine, configuration }
     }
 }
@@ -105,7 +105,7 @@ impl PartialSnapshot {
 impl Snapshot {
     /// The chunk after `offset` records, with at most `most` records; 0: all.
     pub(crate) fn chunk(&self, offset: u32, most: u32) -> Chunk {
-        let mut records = self.machine.records();
+        let mut records = records_of(&self.machine);
         let count = match most {
             0 => usize::MAX,
             most => most as usize,
@@ -117,46 +117,38 @@ impl Snapshot {
     }
 }
 
-impl StateMachine {
-    /// The number of records of a snapshot of this state machine.
-    pub(crate) fn record_count(&self) -> u32 {
-        count(1 + self.variables.len() + self.sessions.len())
-    }
+fn records_of(machine: &StateMachine) -> Vec<SnapshotRecord> {
+    let totals = SnapshotRecord::Totals {
+        highest_closed_client: machine.highest_closed_client,
+        changes: machine.changes,
+    };
+    let variables = machine
+        .variables
+        .iter()
+        .map(|(key, value)| SnapshotRecord::Variable { key: *key, value: *value });
+    let sessions = machine
+        .sessions
+        .iter()
+        .map(|(client, session)| SnapshotRecord::Session { client: *client, session: *session });
+    core::iter::once(totals).chain(variables).chain(sessions).collect()
+}
 
-    fn records(&self) -> Vec<SnapshotRecord> {
-        let totals = SnapshotRecord::Totals {
-            highest_closed_client: self.highest_closed_client,
-            changes: self.changes,
-        };
-        let variables = self
-            .variables
-            .iter()
-            .map(|(key, value)| SnapshotRecord::Variable { key: *key, value: *value });
-        let sessions = self.sessions.iter().map(|(client, session)| SnapshotRecord::Session {
-            client: *client,
-            session: *session,
-        });
-        core::iter::once(totals).chain(variables).chain(sessions).collect()
-    }
-
-    fn of_records<'a>(records: impl Iterator<Item = &'a SnapshotRecord>) -> Self {
-        let mut machine = Self::default();
-        for record in records {
-            match *record {
-                SnapshotRecord::Totals { highest_closed_client, changes } => {
-                    (machine.highest_closed_client, machine.changes) =
-                        (highest_closed_client, changes);
-                }
-                SnapshotRecord::Variable { key, value } => {
-                    machine.variables.insert(key, value);
-                }
-                SnapshotRecord::Session { client, session } => {
-                    machine.sessions.insert(client, session);
-                }
+fn machine_of<'a>(records: impl Iterator<Item = &'a SnapshotRecord>) -> StateMachine {
+    let mut machine = StateMachine::default();
+    for record in records {
+        match *record {
+            SnapshotRecord::Totals { highest_closed_client, changes } => {
+                (machine.highest_closed_client, machine.changes) = (highest_closed_client, changes);
+            }
+            SnapshotRecord::Variable { key, value } => {
+                machine.variables.insert(key, value);
+            }
+            SnapshotRecord::Session { client, session } => {
+                machine.sessions.insert(client, session);
             }
         }
-        machine
     }
+    machine
 }
 
 impl SnapshotRecord {
