@@ -6,7 +6,7 @@ use crate::support::reading::{at_step, intervene, state, watch};
 use faultline_kernel::NodeId;
 use faultline_lab::captions::Telling;
 use faultline_lab::moves::{self, Reaction};
-use faultline_lab::results::story_result;
+use faultline_lab::results::{replay_solution, story_result};
 use faultline_lab::script::RemarkKind::{Error, Fails, Warning};
 use faultline_lab::{Command, Input, Scenario, TaskState, describe, open_task, saved};
 
@@ -137,7 +137,7 @@ fn a_task_can_be_tried_any_number_of_times_and_its_solution_can_be_replayed() {
     intervene(&mut session, crash(0));
     assert_eq!(watch(&mut session), TaskState::Done);
     let solution = story_result::of_session(&session).unwrap().tasks.remove(0).solution.unwrap();
-    assert_eq!(solution.replay(&scenario, 0, &mut 100_000).err(), None);
+    assert_eq!(replay_solution(&solution, &scenario, 0, &mut 100_000).err(), None);
     let mut shared =
         open(&Scenario::from_json(&saved::scenario(session.timeline()).to_json()).unwrap());
     shared.tell_story();

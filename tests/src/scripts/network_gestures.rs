@@ -6,7 +6,7 @@ use crate::support::reading::{at_step, intervene, watch};
 use faultline_kernel::NodeId;
 use faultline_lab::moves::Reaction::{Complete, Partial, Wrong};
 use faultline_lab::moves::{self, Reaction};
-use faultline_lab::results::story_result;
+use faultline_lab::results::{replay_solution, story_result};
 use faultline_lab::{Command, DisplayState, Input, Session, TaskState, Time, describe, playground};
 
 const LEADER: &str = "raft A B C D E\nA times out\n";
@@ -94,7 +94,7 @@ fn a_gesture_with_several_inputs_is_one_move_also_in_a_receipt() {
     intervene(&mut session, Input::Crash { node: node(b'A') });
     assert_eq!(watch(&mut session), TaskState::Done);
     let solution = story_result::of_session(&session).unwrap().tasks.remove(0).solution.unwrap();
-    assert_eq!(solution.replay(&scenario, 0, &mut 100_000).err(), None);
+    assert_eq!(replay_solution(&solution, &scenario, 0, &mut 100_000).err(), None);
 }
 
 #[test]

@@ -4,7 +4,7 @@ use super::screen::{HAND_IN, Screen, Visit};
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::tour_place::TourPlace;
 use crate::browser::page_url;
-use crate::opening::scenario_loading::{LoadOutcome, fragment_of};
+use crate::opening::scenario_loading::{LoadOutcome, request_fragment};
 use crate::state::progress;
 use crate::tour::homework::{COURSE, CourseHooks, Homework};
 use faultline_lab::course::Item;
@@ -31,7 +31,7 @@ fn stay_in_course(request: &mut ScenarioRequest) -> Option<()> {
     if page_url::view_options().embed {
         return None;
     }
-    let index = open.position(Item::from_link(&fragment_of(request)).ok()?.key())?;
+    let index = open.position(Item::from_link(&request_fragment(request)).ok()?.key())?;
     request.tour = Some(place_to_resume(&open.items()[index], request)?);
     let screen = Screen::Item(open, index);
     request.course = Some(Visit { screen, notice: None, is_by_host: false }.into_place());

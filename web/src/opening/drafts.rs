@@ -7,6 +7,7 @@ use crate::base::lab::{library, link, protocol_title};
 use crate::base::words;
 use crate::browser::browser_storage::{StorageKey, StoredDrafts, load_setting, remove_setting};
 use crate::browser::crash_guard::has_crashed;
+use crate::opening::scenario_loading::{load_and_read, missing_title};
 use crate::state::diagram_drafts::{self, DiagramText};
 use crate::state::drafts::{self, DraftKind};
 use faultline_lab::ask::Question;
@@ -115,12 +116,9 @@ impl Draft {
             Content::Story(story, None) => (story, run_in_library(story)),
             Content::Unreadable(_) => return Err(words::plain("page-drafts-damaged-about")),
         };
-        let LoadOutcome::Scenario(read) = run.load_and_read(|| Box::pin(async { true })).await
+        let LoadOutcome::Scenario(read) = load_and_read(&run, || Box::pin(async { true })).await
         else {
-            return Err(words::say(
-                "page-not-loaded",
-                &[("protocol", run.protocol_title().into())],
-            ));
+            return Err(words::say("page-not-loaded", &[("protocol", missing_title(&run).into())]));
         };
         let opened = open_draft((*read)?, story).map_err(|error| error.to_string())?;
         let request = ScenarioRequest::file(opened.scenario.to_json());

@@ -207,7 +207,7 @@ async fn pass_on(value: &JsValue, mut message: ReceivedRequest, load_swarm_page:
     let mut scenario = requested_scenario(&message.request);
     if let Some(scenario) = &mut scenario {
         scenario.adds_to_history = false;
-        match load_request(&mut scenario, load_swarm_page, || {}).await {
+        match load_request(scenario, load_swarm_page, || {}).await {
             LoadOutcome::Scenario(read) => {
                 if let Err(reason) = &*read {
                     return refuse(value, reason);

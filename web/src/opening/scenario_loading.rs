@@ -179,7 +179,7 @@ pub(crate) fn unknown_part(request: &ScenarioRequest) -> Option<String> {
 }
 
 /// The fragment of a link to the scenario.
-pub(crate) fn fragment_of(request: &ScenarioRequest) -> String {
+pub(crate) fn request_fragment(request: &ScenarioRequest) -> String {
     if let Some(place) = &request.course {
         return place.fragment.clone();
     }

@@ -12,7 +12,7 @@ use crate::browser::browser_storage::{Storage, tab_storage};
 use crate::browser::unsaved_work::{self, Unsaved};
 use crate::browser::{history, page_url};
 use crate::opening::link_writing::fragment_of;
-use crate::opening::scenario_loading::fragment_of;
+use crate::opening::scenario_loading::request_fragment;
 use crate::state::lab_handle::LabHandle;
 use crate::state::tours::TOUR_PREFIX;
 use js_sys::{decode_uri_component, encode_uri_component};
@@ -81,7 +81,7 @@ impl LeftRun {
         match request.route {
             Route::Back(number) => number == self.number,
             Route::Along => self.carried_as() == Some(&request.source),
-            Route::Address => match split_at_question(&fragment_of(request)) {
+            Route::Address => match split_at_question(&request_fragment(request)) {
                 (run, Some(_)) => run == self.link || run == self.link_of_run(),
                 (address, None) => address == self.address,
             },

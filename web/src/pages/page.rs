@@ -15,7 +15,7 @@ use crate::browser::page_url::{self, ViewOptions};
 use crate::browser::unsaved_work::{self, Unsaved};
 use crate::dialog::OpenDialog;
 use crate::opening::host_page::{HostPage, ReceivedRequest};
-use crate::opening::scenario_loading::{fragment_of, open_request, unknown_part};
+use crate::opening::scenario_loading::{open_request, request_fragment, unknown_part};
 use crate::state::column::Column;
 use faultline_wasm::host_message::{HostRequest, MessageToHost};
 use yew::Callback;
@@ -174,7 +174,7 @@ pub(super) trait Page {
             OpeningStatus::Failed(request) => {
                 // A file is not in the address, and would not open after a reload.
                 if !self.is_changed() && !request.is_file() {
-                    page_url::reload_if_updated(&fragment_of(&request));
+                    page_url::reload_if_updated(&request_fragment(&request));
                 }
                 self.common().banner = None;
                 self.show_dialog(None);
@@ -209,7 +209,7 @@ pub(super) trait Page {
         match scenario {
             Ok(scenario) if scenario.is_swarm() != Self::SHOWS_SWARMS => {
                 if request.adds_to_history && !view_options.embed {
-                    page_url::push_fragment(&fragment_of(request));
+                    page_url::push_fragment(&request_fragment(request));
                 }
                 leave_page(&self.common().send, scenario, view_options, request);
             }
@@ -238,7 +238,7 @@ pub(super) trait Page {
         common.column.close();
         if opened && request.adds_to_history {
             let own = self.fragment().filter(|_| request.course.is_none());
-            let fragment = own.unwrap_or_else(|| fragment_of(request));
+            let fragment = own.unwrap_or_else(|| request_fragment(request));
             self.common().address_bar.push(&fragment);
         }
     }

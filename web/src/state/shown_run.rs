@@ -29,7 +29,7 @@ pub(crate) fn set_swarm(swarm: Option<&SwarmSession>) {
         RUN.set(None);
         TOUR.set(None);
     }
-    SWARM.set(swarm.map(|swarm| (swarm.scenario().clone(), story_result::of_swarm(swarm))));
+    SWARM.set(swarm.map(|swarm| (swarm.scenario().clone(), swarm.story_result())));
 }
 
 /// The run, unless it is a swarm.

@@ -10,7 +10,7 @@ use crate::base::words;
 use crate::browser::run_chunks::load_protocol;
 use crate::browser::{mount_page, page_url};
 use crate::glossary::glossary;
-use crate::opening::scenario_loading::{LoadOutcome, fragment_of, load_views};
+use crate::opening::scenario_loading::{LoadOutcome, load_views, request_fragment};
 use crate::state::tours::{Listing, SYSTEM, TOUR_PREFIX};
 use faultline_lab::script;
 use faultline_wasm::view_options::excerpt;
@@ -32,7 +32,7 @@ pub(super) async fn open(request: &mut ScenarioRequest) -> LoadOutcome {
     if let (None, Some(course)) = (request.tour, COURSE.get()) {
         (course.stay_in_course)(request);
     }
-    let fragment = fragment_of(request);
+    let fragment = request_fragment(request);
     let id = request.tour.map_or_else(|| tour_in(&fragment), |place| Ok(place.id));
     if let Ok(id) = id
         && !super::scripts::load(id).await

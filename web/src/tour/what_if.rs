@@ -6,13 +6,13 @@ use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::tour_place::TourPlace;
 use crate::base::lab::{Scenario, link};
 use crate::browser::page_url;
-use crate::opening::scenario_loading::{LoadOutcome, fragment_of};
+use crate::opening::scenario_loading::{LoadOutcome, request_fragment};
 use crate::state::tours::Listing;
 
 /// Puts the run of such a link back into its tour. If that has changed, or cannot be loaded, the
 /// run opens by itself. A frame shows the what-if as a story, without the rest of the tour.
 pub(super) async fn open(request: &mut ScenarioRequest, run: Scenario) -> LoadOutcome {
-    let found = in_its_story(&fragment_of(request), &run).await;
+    let found = in_its_story(&request_fragment(request), &run).await;
     let options = page_url::view_options();
     let run = found.map_or(run, |(place, what_if)| {
         request.tour = (!options.embed && !options.is_figure()).then_some(place);

@@ -326,7 +326,7 @@ fn answer_caption(step: &StepView) -> Option<Caption> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::session::story::tests::STORY;
+    use crate::export::test_story::STORY;
     use crate::{Time, link};
 
     /// The frames of a film, and how it ends.

@@ -11,3 +11,12 @@ pub mod single_file;
 mod story_player;
 mod subtitles;
 mod texts;
+
+#[cfg(test)]
+mod node_name_tests;
+
+#[cfg(test)]
+mod replayed_input_tests;
+
+#[cfg(test)]
+mod test_story;

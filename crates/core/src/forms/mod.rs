@@ -7,3 +7,6 @@ pub mod link_form;
 pub mod request_form;
 pub mod settings;
 pub(crate) mod story;
+
+#[cfg(test)]
+mod staging_tests;

@@ -36,7 +36,7 @@ impl Achievements {
         })
     }
 
-    pub(super) fn new(
+    pub(crate) fn new(
         story: &Scenario,
         reading: Reading<'_>,
         right_answer: &dyn Fn(&Question) -> usize,

@@ -7,4 +7,5 @@ pub mod listed_story;
 pub mod recognition;
 pub mod story_result;
 
+pub use crate::session::replay::{replay_solution, run_of_solution};
 pub use crate::session::story::results::Solution;

@@ -4,7 +4,6 @@ use super::achievements::{Achievements, AtStep};
 use super::identity::StoryIdentity;
 use super::{Solution, recognition};
 use crate::sources::script;
-use crate::swarm::SwarmSession;
 use crate::{Scenario, Session};
 use std::ops::Deref;
 
@@ -129,11 +128,4 @@ impl Achievements {
 #[must_use]
 pub fn of_session(session: &Session) -> Option<StoryResult> {
     Achievements::of(session).result(session.timeline().opened_scenario())
-}
-
-/// As [`of_session`].
-#[must_use]
-pub fn of_swarm(swarm: &SwarmSession) -> Option<StoryResult> {
-    let story = swarm.opened_scenario();
-    Achievements::new(&story, swarm.reading(), &|it| swarm.right_answer(it)).result(&story)
 }

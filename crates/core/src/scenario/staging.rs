@@ -320,6 +320,3 @@ impl Scenario {
         }
     }
 }
-
-#[cfg(test)]
-mod tests;

@@ -5,3 +5,6 @@ pub mod chaos;
 pub mod random_question;
 pub(crate) mod shrink;
 pub mod violation_search;
+
+#[cfg(test)]
+mod broken_rule_tests;

@@ -14,7 +14,7 @@ mod goals;
 mod interventions;
 mod navigation;
 mod playing;
-mod replay;
+pub(crate) mod replay;
 pub(crate) mod run_until;
 mod solving;
 
@@ -107,3 +107,9 @@ impl Session {
         !self.playback.playing() && self.timeline.is_seeking()
     }
 }
+
+#[cfg(test)]
+mod stored_position_tests;
+
+#[cfg(test)]
+mod link_tests;

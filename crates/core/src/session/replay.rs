@@ -13,44 +13,41 @@ use faultline_sim::Counting;
 const DOES_NOT_FIT: &str = "It names a moment that this run does not have.";
 const TOO_LONG: &str = "Its run is too long to be replayed.";
 
-impl Solution {
-    /// Replays this as a solution of the task of a step, and takes the events that it plays from
-    /// `events_left`. Returns whether an intervention was timed by hand: at a microsecond that
-    /// neither the story nor an event suggests.
-    ///
-    /// # Errors
-    /// Why it is no solution, in a sentence.
-    pub fn replay(
-        &self,
-        story: &Scenario,
-        step: usize,
-        events_left: &mut u32,
-    ) -> Result<bool, String> {
-        if self.interventions.is_empty() {
-            return Err("The receipt has no interventions for it.".to_owned());
-        }
-        let mut session = Session::open(untouched(story)).map_err(|error| error.to_string())?;
-        session.timeline.set_event_capacity(*events_left);
-        let outcome = replay(&mut session, self, step);
-        *events_left = session.timeline.event_capacity_left();
-        outcome
-            .map_err(|reason| if session.timeline.is_full() { TOO_LONG.to_owned() } else { reason })
+/// Replays a solution of the task of a step, and takes the events that it plays from
+/// `events_left`. Returns whether an intervention was timed by hand: at a microsecond that
+/// neither the story nor an event suggests.
+///
+/// # Errors
+/// Why it is no solution, in a sentence.
+pub fn replay_solution(
+    solution: &Solution,
+    story: &Scenario,
+    step: usize,
+    events_left: &mut u32,
+) -> Result<bool, String> {
+    if solution.interventions.is_empty() {
+        return Err("The receipt has no interventions for it.".to_owned());
     }
+    let mut session = Session::open(untouched(story)).map_err(|error| error.to_string())?;
+    session.timeline.set_event_capacity(*events_left);
+    let outcome = replay(&mut session, solution, step);
+    *events_left = session.timeline.event_capacity_left();
+    outcome.map_err(|reason| if session.timeline.is_full() { TOO_LONG.to_owned() } else { reason })
+}
 
-    /// The run of this solution, up to the moment at which its replay ends or fails.
-    pub fn as_far_as_it_goes(
-        &self,
-        story: &Scenario,
-        step: usize,
-        events_max: u32,
-    ) -> Option<Scenario> {
-        story.steps.get(step)?;
-        let mut session = Session::open(untouched(story)).ok()?;
-        session.timeline.set_event_capacity(events_max);
-        // The caller already knows why it fails.
-        let _ = replay(&mut session, self, step);
-        Some(saved::scenario_for_link(&session.timeline))
-    }
+/// The run of a solution, up to the moment at which its replay ends or fails.
+pub fn run_of_solution(
+    solution: &Solution,
+    story: &Scenario,
+    step: usize,
+    events_max: u32,
+) -> Option<Scenario> {
+    story.steps.get(step)?;
+    let mut session = Session::open(untouched(story)).ok()?;
+    session.timeline.set_event_capacity(events_max);
+    // The caller already knows why it fails.
+    let _ = replay(&mut session, solution, step);
+    Some(saved::scenario_for_link(&session.timeline))
 }
 
 /// A story at its beginning, whose positions count steps.

@@ -61,3 +61,6 @@ impl SwarmEntry {
         SWARMS.iter().find(|entry| entry.protocol == protocol)
     }
 }
+
+#[cfg(test)]
+mod story_tests;

@@ -2,6 +2,8 @@
 //! slices answer.
 
 use super::{SwarmRun, SwarmSession};
+use crate::results::achievements::Achievements;
+use crate::results::story_result::StoryResult;
 use crate::scenario::TIME_MAX;
 use crate::scenario::expectation::Expectation;
 use crate::scenario::story::{Question, Step};
@@ -35,6 +37,13 @@ impl SwarmRun {
 }
 
 impl SwarmSession {
+    /// What the reader has done in the story; `None` if the scenario has none.
+    #[must_use]
+    pub fn story_result(&self) -> Option<StoryResult> {
+        let story = self.opened_scenario();
+        Achievements::new(&story, self.reading(), &|it| self.right_answer(it)).result(&story)
+    }
+
     /// Its story, if one is told.
     #[must_use]
     pub fn telling(&self) -> Option<Telling> {

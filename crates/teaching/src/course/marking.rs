@@ -13,6 +13,7 @@ use super::{Grade, Item, ProgramGrade, TASK_EVENTS_MAX};
 use faultline_core::Scenario;
 use faultline_core::code::{CheckResult, Exercise, ExerciseCheck};
 use faultline_core::export_text::shortened;
+use faultline_core::results::replay_solution;
 
 /// How many solutions to tasks that a story no longer has are tried on those that it has. A
 /// tour has at least one try for each script.
@@ -255,7 +256,8 @@ impl Marking<'_> {
         task: usize,
     ) -> Result<(), String> {
         let step = key.task_steps[task];
-        let outcome = self.within_budget(|left| stored.solution.replay(story, step, left));
+        let outcome =
+            self.within_budget(|left| replay_solution(&stored.solution, story, step, left));
         let (is_timed_by_hand, item) = (outcome?, self.item());
         let inputs = serde_json::to_string(&stored.solution.interventions).unwrap_or_default();
         let digest = of_text(&format!("{item} {} {task} {inputs}", key.identity.own_key));

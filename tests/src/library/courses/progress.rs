@@ -118,8 +118,7 @@ fn the_answer_in_a_swarm_is_kept_and_graded() {
         while swarm.work(u64::MAX) || swarm.playing() || !has_ended(&mut swarm, answer) {
             swarm.tick(250.0);
         }
-        let (result, mut progress) =
-            (story_result::of_swarm(&swarm).expect("a story"), Progress::default());
+        let (result, mut progress) = (swarm.story_result().expect("a story"), Progress::default());
         assert!(progress.note(&result) && swarm.results_revision() > 0);
         let graded = grade(&course, &receipt(&course, "Ann", &progress));
         assert_eq!((graded.score, graded.done), (result.score(), 1));

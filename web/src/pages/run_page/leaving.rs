@@ -9,7 +9,7 @@ use crate::base::words;
 use crate::browser::history;
 use crate::browser::page_url::{self, ViewOptions};
 use crate::opening::link_writing::fragment_of;
-use crate::opening::scenario_loading::fragment_of;
+use crate::opening::scenario_loading::request_fragment;
 use crate::pages::left_runs::{self, Detour, Kept, LeftRun};
 use crate::pages::page::Page;
 use crate::pages::way_back;
@@ -59,13 +59,13 @@ impl RunPage {
         if left.has_work && !left.lacks_link {
             left_runs::keep(left, request);
         }
-        page_url::reload_with(&fragment_of(request));
+        page_url::reload_with(&request_fragment(request));
     }
 
     /// Whether the browser's history has only opened or closed a question about the open run.
     fn only_toggles_question(&self, request: &ScenarioRequest, open: &LeftRun) -> bool {
         request.route == Route::Address
-            && match (split_at_question(&fragment_of(request)), &self.screen) {
+            && match (split_at_question(&request_fragment(request)), &self.screen) {
                 ((address, None), Screen::Ask { behind: Some(_), .. }) => address == open.address,
                 (_, Screen::Ask { .. }) | ((_, None), _) => false,
                 ((run, Some(_)), _) => self.lab.read(fragment_of).as_deref() == Some(run),
@@ -95,7 +95,7 @@ impl RunPage {
     fn resume(&mut self, kept: Kept, request: &ScenarioRequest) -> LabHandle {
         if request.adds_to_history {
             self.update_address();
-            self.common.address_bar.push(&fragment_of(request));
+            self.common.address_bar.push(&request_fragment(request));
         } else {
             self.common.address_bar.follow_run();
         }

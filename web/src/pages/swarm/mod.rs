@@ -33,7 +33,7 @@ use crate::browser::viewport_observer::ViewportObserver;
 use crate::course;
 use crate::glossary;
 use crate::opening::host_page::ReceivedRequest;
-use crate::opening::scenario_loading::fragment_of;
+use crate::opening::scenario_loading::request_fragment;
 use crate::pages::listen::listen;
 use crate::pages::page::{CommonState, Page};
 use crate::pages::page_turn::pass_to_host;
@@ -355,7 +355,7 @@ impl SwarmPage {
             UserAction::Banner(Some(text)) | UserAction::Say(text) => self.warn(text),
             UserAction::Banner(None) => self.common.banner = None,
             UserAction::ShowChange(_) => self.change = None,
-            UserAction::Reload(request) => page_url::reload_with(&fragment_of(&request)),
+            UserAction::Reload(request) => page_url::reload_with(&request_fragment(&request)),
             // These need single nodes, messages or events.
             UserAction::ShowDialog(Some(Dialog::Damage(_) | Dialog::Partition))
             | UserAction::DoAll(_)

@@ -121,7 +121,7 @@ fn caption<'a>(step: &'a Step, your_move: Option<&'a String>) -> Vec<Vec<[&'a st
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::session::story::tests::STORY;
+    use crate::export::test_story::STORY;
 
     #[test]
     fn a_question_comes_with_its_answer_and_the_reason() {

@@ -1,6 +1,6 @@
 use super::*;
+use crate::export::test_story::STORY;
 use crate::library_scenario;
-use crate::session::story::tests::STORY;
 
 fn handout(scenario: &Scenario, with_answers: bool) -> String {
     let mut handout = Handout::new(&scenario.title).with_answers(with_answers);

@@ -1,6 +1,5 @@
 use super::network::{network_parts, with_group, without_part};
 use super::*;
-use crate::search::violation_search::{SearchState, ViolationSearch};
 use crate::{Command, Input, describe, saved};
 use faultline_kernel::NodeId;
 use faultline_sim::ScheduledInput;
@@ -102,27 +101,6 @@ fn a_link_or_a_node_can_be_slow_alone_and_ranges_give_way() {
         assert_eq!(values.take(2).collect::<Vec<_>>(), [80, 80], "{part:?}");
     }
     assert_eq!(saved::scenario(session.timeline()).network.overrides.len(), 2);
-}
-
-#[test]
-fn a_broken_rule_is_seen_in_a_random_run_which_opens_there() {
-    let session = session();
-    let [_, broken_rules] = knob_settings(&session);
-    let unsafe_reads =
-        change(&session, &broken_rules, Setting::Knob("stale_reads"), 1).expect("a switch");
-    let mut search = ViolationSearch::begin(&Session::open(unsafe_reads).expect("it is valid"));
-    let mut inputs = Vec::new();
-    let found = loop {
-        match search.step().expect("it can be played") {
-            SearchState::Searching(runs) => assert!(runs < 1_000, "one of them shows it"),
-            SearchState::Shortening(left) => inputs.push(left),
-            SearchState::Found(scenario) => break *scenario,
-        }
-    };
-    assert!(found.inputs.len() * 4 < inputs[0], "{} of {}", found.inputs.len(), inputs[0]);
-    let mut session = Session::open(found).expect("it is valid");
-    while session.work(100_000) {}
-    assert!(describe::properties(session.timeline()).iter().any(|row| row.broken.is_some()));
 }
 
 #[test]

@@ -4,3 +4,6 @@ pub mod authoring;
 mod finished;
 mod opened_draft;
 mod unfinished;
+
+#[cfg(test)]
+mod test_story;

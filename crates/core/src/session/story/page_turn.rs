@@ -58,10 +58,7 @@ impl StoryProgress {
 #[cfg(test)]
 mod tests {
     use super::super::tests::{STORY, apply, open, play};
-    use crate::swarm::SwarmSession;
-    use crate::{
-        Command, Input, QuestionView, Session, StoryPhase, StoryView, library_scenario, saved,
-    };
+    use crate::{Command, Input, QuestionView, Session, StoryPhase, StoryView, saved};
     use faultline_kernel::NodeId;
 
     fn press(session: &mut Session, forward: bool) -> bool {
@@ -121,27 +118,5 @@ mod tests {
         apply(&mut session, Command::Intervene(Input::Crash { node: NodeId(0) }));
         assert!(press(&mut session, true));
         assert!(!press(&mut session, true), "the story has ended");
-    }
-
-    #[test]
-    fn a_clicker_gets_through_the_story_of_a_swarm() {
-        let scenario = library_scenario("rumour", "ten-thousand").expect("it is there");
-        let asks = scenario.steps.iter().any(|step| step.question.is_some());
-        let stops = scenario.steps.len() * 2;
-        let mut swarm = SwarmSession::open(scenario).expect("it opens");
-        swarm.tell_story();
-        let mut press = |forward| {
-            while swarm.work(1 << 20) {}
-            let is_used = swarm.turn_page(forward).expect("a key can be pressed");
-            while swarm.work(1 << 20) {}
-            (is_used, swarm.story())
-        };
-        // No time passes, so every second press jumps.
-        let end = (0..2 * stops).map(|_| press(true)).find(|(is_used, _)| !is_used);
-        let story = end.expect("the story ends").1;
-        assert_eq!(story.as_ref().map(|story| story.state), Some(StoryPhase::Ended));
-        assert_eq!(question(story).is_some_and(|it| it.outcome.is_some()), asks);
-        let start = (0..stops).map(|_| press(false)).find(|(is_used, _)| !is_used);
-        assert_eq!(start.and_then(|it| it.1).map(|story| story.steps.len()), Some(1));
     }
 }

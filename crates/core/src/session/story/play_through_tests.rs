@@ -1,8 +1,7 @@
 //! Stories that play without a reader.
 
 use super::tests::{STORY, apply, open, play};
-use crate::swarm::SwarmSession;
-use crate::{Command, QuestionView, Session, StoryPhase, StoryView, library_scenario};
+use crate::{Command, QuestionView, Session, StoryPhase, StoryView};
 use faultline_kernel::Time;
 
 /// Lets the run play until `done` holds, and returns the milliseconds that this took.
@@ -88,32 +87,4 @@ fn a_viewer_who_answers_becomes_a_reader() {
         "it stops when the run has answered"
     );
     assert_eq!(last_question(session.story().view()).chosen, Some(0));
-}
-
-#[test]
-fn a_swarm_plays_through_to_its_end_again_and_again_and_then_asks_a_reader() {
-    let mut scenario = library_scenario("rumour", "ten-thousand").expect("it exists");
-    scenario.config.values_mut().filter(|it| **it == 10_000).for_each(|sites| *sites = 2_000);
-    let mut swarm = SwarmSession::open(scenario).expect("it opens");
-    swarm.tell_story();
-    let play = |swarm: &mut SwarmSession| {
-        for _ in 0..10_000 {
-            while swarm.work(1_000_000) {}
-            swarm.tick(250.0);
-        }
-        assert!(!swarm.playing());
-    };
-    for _ in 0..2 {
-        swarm.play_through().expect("it can play");
-        play(&mut swarm);
-        assert!(swarm.ended() && last_question(swarm.story()).outcome.is_some());
-        swarm.apply(Command::SeekTime(Time::ZERO)).expect("it can go back");
-    }
-    swarm.apply(Command::Play).expect("it can play");
-    play(&mut swarm);
-    assert_eq!(swarm.story().map(|story| story.state), Some(StoryPhase::Asks));
-    let asked = swarm.time();
-    swarm.step_through().expect("it can step");
-    play(&mut swarm);
-    assert!(swarm.time() > asked);
 }

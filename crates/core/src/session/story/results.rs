@@ -76,7 +76,7 @@ impl Reading<'_> {
 }
 
 impl<'a> Story<'a> {
-    /// A number that changes when `story_result::of_session` does. It is 0 as long as the reader has
+    /// A number that changes when the result of the story does. It is 0 as long as the reader has
     /// achieved nothing.
     #[must_use]
     pub fn results_revision(self) -> u32 {

@@ -4,21 +4,7 @@ use crate::{Command, Input, Scenario, Session, StoryPhase, TaskState, describe, 
 use faultline_kernel::{NodeId, Time};
 
 /// n4 becomes the leader of five servers at 0.177 s. Then the reader is asked whether n1 leads.
-pub(crate) const STORY: &str = r#"{"format":1,"protocol":"raft","version":2,"seed":4,
-    "open_us":150700,
-    "inputs":[{"at_us":200000,"do":"request","node":"n4","request":{"put":"x","value":9}}],
-    "steps":[
-        {"at_us":155000,"text":"n4 asks for votes."},
-        {"at_us":160000,"text":"The votes are counted.","question":{
-            "text":"Who becomes the leader?",
-            "answers":[
-                {"text":"n1","if":{"at_us":180000,"node":"n1","field":"role","value":"leader"}},
-                {"text":"n4","if":{"at_us":180000,"node":"n4","field":"role","value":"leader"}},
-                {"text":"nobody"}],
-            "because":"Three votes are a majority."}},
-        {"at_us":250000,"text":"Stop the cluster.","exercise":{
-            "text":"Crash servers until no client gets an answer.","interventions_max":4,
-            "goal":{"waiting_us":100000}}}]}"#;
+pub(crate) const STORY: &str = include_str!("test_story.json");
 
 pub(crate) fn open(json: &str) -> Session {
     let scenario = Scenario::from_json(json).expect("the story is valid");

@@ -1,6 +1,5 @@
 use super::*;
 use crate::base::scene::Moment;
-use crate::saved;
 
 #[test]
 fn a_link_without_a_scene_opens_a_run_in_which_nothing_is_prepared() {
@@ -82,34 +81,6 @@ fn a_link_tells_its_protocol_before_it_is_opened() {
     }
     assert_eq!(library::missing_protocol("p=echo"), None, "it is loaded");
     assert_eq!(library::missing_protocol("p=chess"), None, "it does not exist");
-}
-
-#[test]
-fn a_link_of_an_older_version_opens_though_it_has_knobs_that_were_removed() {
-    let written = |version: u32, knob: &str| {
-        let mut scenario = Scenario::plain("broadcast", 7).expect("the protocol is there");
-        scenario.version = version;
-        scenario.config = [(knob.to_owned(), 2), ("active".to_owned(), 3)].into();
-        encode(&scenario)
-    };
-    let old = decode(&written(1, "search")).expect("version 1 has this knob");
-    let today = Scenario::plain("broadcast", 7).expect("the protocol is there");
-    assert_eq!((old.runs_by(), today.runs_by()), (Some(today.version), None));
-    let mut session = crate::Session::open(old).expect("it opens");
-    while session.work(100_000) {}
-    let said = session.timeline().notice().expect("it says that the link is old");
-    assert!(said.contains("version 1") && said.contains(&today.version.to_string()), "{said}");
-    let kept = saved::scenario(session.timeline());
-    assert_eq!((kept.version, kept.config), (today.version, [("active".to_owned(), 3)].into()));
-    let refused = |version, knob| decode(&written(version, knob)).expect_err("it is wrong");
-    for (version, knob) in [(1, "sails"), (today.version, "search")] {
-        let said = refused(version, knob).to_string();
-        assert!(said.contains(&format!("{knob}: broadcast has no such knob")), "{said}");
-    }
-    for version in [0, today.version + 1] {
-        let said = refused(version, "search").to_string();
-        assert!(said.contains(&format!("made with version {version}")), "{said}");
-    }
 }
 
 #[test]

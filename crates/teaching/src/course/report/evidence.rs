@@ -5,6 +5,7 @@ use crate::course::record::{Record, StoredSolution};
 use crate::course::{Item, ItemGrade, ProgramGrade, StudentId, TASK_EVENTS_MAX};
 use crate::problem::{Answer, Problem};
 use faultline_core::read_json;
+use faultline_core::results::run_of_solution;
 use faultline_core::{Error, Scenario};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -88,7 +89,7 @@ impl Submitted {
             Self::Solution(story, step, json) => {
                 let story = item.scenarios()?.into_iter().nth(*story).ok_or_else(no_run)?;
                 let stored: StoredSolution = read_json(json)?;
-                stored.solution.as_far_as_it_goes(&story, *step, TASK_EVENTS_MAX)
+                run_of_solution(&stored.solution, &story, *step, TASK_EVENTS_MAX)
             }
             Self::Goal(json) => {
                 let written = read_json::<ReachedGoal>(json)?.applied_to(&start()?).ok();

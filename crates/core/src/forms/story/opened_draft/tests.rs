@@ -1,8 +1,8 @@
 //! Drafts as the form editor has stored them.
 
 use super::*;
+use crate::forms::story::test_story::{STORY, open};
 use crate::saved;
-use crate::session::story::tests::{STORY, open};
 use serde_json::{Value, json};
 
 fn opened(run: Scenario, steps: &Value) -> OpenedDraft {

@@ -1,3 +1,5 @@
+//! Names, places and pointers in files, links and the settings of a run.
+
 use crate::forms::settings;
 use crate::{Command, NodeId, Scenario, ScenarioFile, Session, Time, link, saved};
 use serde_json::{Value, json};
@@ -104,7 +106,7 @@ fn a_node_that_was_moved_is_in_the_link_and_changes_no_run() {
 
 #[test]
 fn the_names_of_a_swarm_are_checked_in_one_pass() {
-    let mut staging = super::Staging::default();
+    let mut staging = crate::Staging::default();
     staging.names.extend((1..=50_000).map(|it| (format!("n{it}"), format!("Town {it}"))));
     assert_eq!(staging.check(50_000), Ok(()));
     staging.names.insert("n9999".into(), "Town 1".into());
