@@ -235,7 +235,7 @@ fn list_points(story: &Scenario, out: &mut Out) -> Result<(), CliError> {
         let question = step.question.iter().map(|it| ("question", &it.text));
         let task =
             if script::has_graded_task(story, index) { "task" } else { "task without a point" };
-        for (kind, text) in question.chain(step.exercise.iter().map(|it| (task, &it.text))) {
+        for (kind, text) in question.chain(step.task.iter().map(|it| (task, &it.text))) {
             let words: Vec<&str> = text.split_whitespace().collect();
             out.line(&format!("      {kind}: {}", words.join(" ")))?;
         }

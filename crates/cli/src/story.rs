@@ -147,8 +147,8 @@ fn write_step(step: &Step, recording: Option<&HeadlessRun>, out: &mut Out) -> Re
     if let (Some(question), Some(recording)) = (&step.question, recording) {
         write_question(question, recording, out)?;
     }
-    match &step.exercise {
-        Some(exercise) => out.line(&format!("  Task: {}", plain(&exercise.text, "  "))),
+    match &step.task {
+        Some(task) => out.line(&format!("  Task: {}", plain(&task.text, "  "))),
         None => Ok(()),
     }
 }

@@ -99,8 +99,8 @@ pub use scenario::migrations::stored_positions::{read_step_keys, write_step_keys
 pub use scenario::migrations::story_draft::StoryDraft;
 pub use scenario::scoped_network::{OVERRIDES_MAX, ScopedNetwork};
 pub use scenario::staging::Staging;
-pub use scenario::story::exercise::{Exercise, Goal};
 pub use scenario::story::pointer::Pointer;
+pub use scenario::story::task::{Goal, Task};
 pub use scenario::story::{PossibleOutcome, Question, Step};
 pub use scenario::{Expectation, OpenView, Scenario};
 pub use search::shrink::Shrinker;
@@ -114,7 +114,7 @@ pub use session::run_until::StopCondition;
 pub use session::story::Story;
 pub use session::story::captions;
 pub use session::story::task::{TaskState, TaskView};
-pub use session::story::view::{ExerciseView, QuestionView, StepView, StoryPhase, StoryView};
+pub use session::story::view::{QuestionView, StepView, StoryPhase, StoryView, TaskSummary};
 pub use session::story::{moves, open_task};
 pub use session::timeline::Timeline;
 pub use session::{describe, saved};

@@ -234,9 +234,9 @@ fn no_damage_makes_a_handler_or_a_checker_panic() {
 fn a_damaged_run_can_be_explained_and_drawn_in_every_view() {
     on_all_cores(iterations("FAULTLINE_DAMAGED_PICTURES", 40), |seed| {
         let mut session = open(&damaged_scenario(seed));
-        for (view, _) in describe::focuses(session.timeline()) {
+        for (view, _) in describe::views(session.timeline()) {
             wait(&mut session, 400);
-            session.set_focus(view);
+            session.set_view(view);
             let mut display = DisplayState::default();
             assert!(playground::point_at_narration(&session, &mut display).is_some(), "{seed}");
             assert!(

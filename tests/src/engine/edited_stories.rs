@@ -88,10 +88,7 @@ fn a_draft_of_any_protocol_keeps_its_questions_tasks_and_pointers() {
         let opened = reopened(&story, &stored(&open(&story), &steps)).scenario;
         for (place, (was, is)) in story.steps.iter().zip(&opened.steps).enumerate() {
             assert_eq!((&is.text, &is.question), (&was.text, &was.question));
-            assert_eq!(
-                (&is.exercise, opened.pointer(place)),
-                (&was.exercise, story.pointer(place))
-            );
+            assert_eq!((&is.task, opened.pointer(place)), (&was.task, story.pointer(place)));
         }
         assert_eq!(opened.steps.len(), story.steps.len());
     }

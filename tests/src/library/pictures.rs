@@ -244,10 +244,10 @@ fn flaws_of_story(id: &str, scenario: &Scenario) -> Vec<String> {
     let has_own_picture = words::ids().any(|id| id.starts_with(&prefix));
     let (mut session, mut all) = (open(scenario), Vec::new());
     session.tell_story();
-    let focuses: Vec<&str> = describe::focuses(session.timeline()).iter().map(|it| it.0).collect();
+    let focuses: Vec<&str> = describe::views(session.timeline()).iter().map(|it| it.0).collect();
     assert!(focuses.first().is_none_or(|usual| usual.is_empty()), "{id}: {focuses:?}");
     assert!(
-        session.story().focus().is_empty() || focuses.contains(&session.story().focus()),
+        session.story().view_id().is_empty() || focuses.contains(&session.story().view_id()),
         "{id}: {focuses:?}"
     );
     let places = |picture: &Picture| outlines(picture).iter().map(|it| it.1).collect::<Vec<_>>();

@@ -36,10 +36,9 @@ fn with_fixed_subject(scenario: &Scenario) -> Option<Session> {
 
 fn check(id: &str, mut session: Session, times_ms: &[u64]) {
     check_focus(id, &mut session, times_ms);
-    for (focus, _) in
-        describe::focuses(session.timeline()).into_iter().filter(|it| !it.0.is_empty())
+    for (focus, _) in describe::views(session.timeline()).into_iter().filter(|it| !it.0.is_empty())
     {
-        session.set_focus(focus);
+        session.set_view(focus);
         go_to(&mut session, Time::ZERO);
         check_focus(&format!("{id}, focus {focus}"), &mut session, times_ms);
     }

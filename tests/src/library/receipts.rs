@@ -1,7 +1,7 @@
 //! What a reader achieves in any story of the library arrives through a receipt, and nothing else
 //! does. The attempts are those of `tests/tasks.toml`.
 
-use super::tasks::{apply, at_task, attempt, attempts, play, with_any_tool, with_exercise};
+use super::tasks::{apply, at_task, attempt, attempts, play, with_any_tool, with_task};
 use crate::parallel::on_all_cores;
 use crate::support::library_scenarios::scenarios;
 use crate::support::random_commands::open;
@@ -143,7 +143,7 @@ fn flaws(scenario: &Scenario, solution: &[Value], near_miss: &[Value]) -> Vec<St
 
 #[test]
 fn every_solution_passes_through_a_receipt_and_every_near_miss_fails() {
-    let (stories, attempts) = (with_exercise(), attempts());
+    let (stories, attempts) = (with_task(), attempts());
     let flaws = on_all_cores(stories.len() as u64, |number| {
         let (id, scenario) = &stories[usize::try_from(number).expect("there are few")];
         let copied = || &attempts[&format!("echo/{}", scenario.library_id)];
@@ -156,7 +156,7 @@ fn every_solution_passes_through_a_receipt_and_every_near_miss_fails() {
 
 #[test]
 fn a_story_with_a_task_keeps_its_key_and_its_points_in_the_link_of_a_reader() {
-    for (id, scenario) in with_exercise() {
+    for (id, scenario) in with_task() {
         let item = Item::story(&id).expect("the library has it");
         let mut session = open(&Scenario { open_us: Some(Time::ZERO), ..scenario });
         session.tell_story();

@@ -178,7 +178,7 @@ fn flaws_of_session(protocol: &str, seed: u64) -> Vec<String> {
     let mut display = DisplayState::default();
     let start = random_commands::sandbox(protocol);
     let (mut session, mut all) = (open(&start), Vec::new());
-    session.set_focus("");
+    session.set_view("");
     let mut rng = KeyedRng::new(seed, RngPurpose::Crash, &[]);
     for _ in 0..INTERVENTIONS {
         if !session.timeline().is_step_by_step() {

@@ -105,7 +105,7 @@ fn every_path_asks_and_sets_an_exercise() {
         let protocol = path[0].0.protocol;
         let steps = || path.iter().flat_map(|(_, scenario)| &scenario.steps);
         let questions = steps().filter(|step| step.question.is_some()).count();
-        let exercises = steps().filter(|step| step.exercise.is_some()).count();
+        let exercises = steps().filter(|step| step.task.is_some()).count();
         // The smallest protocol has a single scenario.
         let (least, expected) =
             if path.len() == 1 { (1, true) } else { (2, PATH.contains(&path.len())) };

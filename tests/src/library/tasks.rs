@@ -23,9 +23,9 @@ pub(super) fn attempts() -> BTreeMap<String, Attempts> {
     toml::from_str(include_str!("../../tasks.toml")).expect("it is TOML")
 }
 
-pub(super) fn with_exercise() -> Vec<(String, Scenario)> {
+pub(super) fn with_task() -> Vec<(String, Scenario)> {
     let mut all = scenarios();
-    all.retain(|(_, scenario)| scenario.steps.iter().any(|step| step.exercise.is_some()));
+    all.retain(|(_, scenario)| scenario.steps.iter().any(|step| step.task.is_some()));
     all
 }
 
@@ -43,7 +43,7 @@ fn task(session: &Session) -> TaskView {
 
 /// The story, read up to its exercise, at the moment at which that starts.
 pub(super) fn at_task(scenario: &Scenario) -> Session {
-    let mut steps = scenario.steps.iter().filter(|step| step.exercise.is_some());
+    let mut steps = scenario.steps.iter().filter(|step| step.task.is_some());
     let (step, mut session) = (steps.next().expect("it has one"), open(scenario));
     assert!(steps.next().is_none(), "tasks.toml has one exercise for each story");
     session.tell_story();
@@ -139,7 +139,7 @@ pub(super) fn flaws(scenario: &Scenario, attempts: &Attempts) -> Vec<String> {
 
 #[test]
 fn every_task_is_passed_by_its_solution_alone() {
-    let (stories, attempts) = (with_exercise(), attempts());
+    let (stories, attempts) = (with_task(), attempts());
     let flaws = on_all_cores(stories.len() as u64, |number| {
         let (id, scenario) = &stories[usize::try_from(number).expect("there are few")];
         // `cargo xtask new-protocol` copies the story of echo with its exercise.

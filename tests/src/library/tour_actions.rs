@@ -25,13 +25,13 @@ fn dictated_moves(scenario: &Scenario) -> usize {
 /// How many goals and predictions a script has.
 fn challenges(scenario: &Scenario) -> usize {
     let steps = || scenario.steps.iter();
-    steps().flat_map(|it| &it.question).count() + steps().flat_map(|it| &it.exercise).count()
+    steps().flat_map(|it| &it.question).count() + steps().flat_map(|it| &it.task).count()
 }
 
 /// The scripts of a tour that end with a task, each with a name for messages.
 fn tasks(tour: String) -> Vec<(String, Scenario)> {
     let named = |scenario: Scenario| {
-        Some((format!("{tour}: {}", scenario.steps.last()?.exercise.as_ref()?.text), scenario))
+        Some((format!("{tour}: {}", scenario.steps.last()?.task.as_ref()?.text), scenario))
     };
     scripts(&tour).into_iter().filter_map(named).collect()
 }

@@ -227,7 +227,7 @@ fn a_task_is_the_last_step_of_its_script() {
     // The run of a task differs from the script's, so no caption could follow it.
     for scenario in tours().iter().flat_map(|tour| scripts(tour)) {
         let earlier = &scenario.steps[..scenario.steps.len() - 1];
-        assert!(earlier.iter().all(|step| step.exercise.is_none()), "{}", scenario.title);
+        assert!(earlier.iter().all(|step| step.task.is_none()), "{}", scenario.title);
     }
 }
 

@@ -17,12 +17,12 @@ fn every_protocol_has_the_graph_and_up_to_five_more_views_that_are_named_for_no_
         assert!(P::VIEWS.len() <= 6, "{id} has the views {:?}", P::VIEWS);
         let session = open(&Scenario::plain(id, 1).expect("it needs nothing else"));
         let mut named: Vec<&str> =
-            describe::focuses(session.timeline()).into_iter().map(|(view, _)| view).collect();
+            describe::views(session.timeline()).into_iter().map(|(view, _)| view).collect();
         let mut declared = [&[""], &P::VIEWS[1..]].concat();
         named.sort_unstable();
         declared.sort_unstable();
         assert_eq!(named, declared, "{id}: each view needs its text `picture-focus-ID`");
-        for (view, name) in describe::focuses(session.timeline()) {
+        for (view, name) in describe::views(session.timeline()) {
             let mut words = view.split('-').chain(name.split(' '));
             assert!(words.all(|word| NodeId::parse(word).is_none()), "{id}: {view}, {name}");
         }
@@ -34,7 +34,7 @@ fn every_protocol_has_the_graph_and_up_to_five_more_views_that_are_named_for_no_
 fn no_story_of_the_library_has_a_former_focus() {
     for (id, story) in scenarios() {
         let view = if story.staging.focus() == "graph" { "" } else { story.staging.focus() };
-        assert_eq!(open(&story).story().focus(), view, "{id}");
+        assert_eq!(open(&story).story().view_id(), view, "{id}");
     }
 }
 
@@ -43,7 +43,7 @@ fn timeline_of_eight() -> Session {
     let mut scenario = Scenario::plain("echo", 1).expect("it is in the library");
     scenario.config.insert("nodes".to_owned(), 8);
     let mut session = open(&scenario);
-    session.set_focus("timeline");
+    session.set_view("timeline");
     go_to(&mut session, Time(10_000));
     session
 }

@@ -96,7 +96,7 @@ fn the_link_to_a_what_if_is_short_and_opens_with_or_without_its_tour() {
     let mut lengths = Vec::new();
     for tour in tours() {
         for (index, story) in scripts(&tour).into_iter().enumerate().step_by(STRIDE) {
-            let last = story.steps.iter().rposition(|step| step.exercise.is_none());
+            let last = story.steps.iter().rposition(|step| step.task.is_none());
             let Some(step) = last else { continue };
             let mut session = at_step(&story, step);
             intervene(&mut session, Input::Crash { node: N1 });

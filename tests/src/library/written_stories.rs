@@ -2,7 +2,7 @@
 //! have the same solutions, and receipts still count.
 
 use super::receipts::{course_of, grade, progress_of, receipt};
-use super::tasks::{at_task, attempt, attempts, flaws, with_exercise};
+use super::tasks::{at_task, attempt, attempts, flaws, with_task};
 use crate::parallel::on_all_cores;
 use crate::support::library_scenarios::scenarios;
 use crate::support::random_commands::open;
@@ -89,7 +89,7 @@ fn every_story_of_the_library_is_written_down_whole() {
 #[test]
 fn every_task_keeps_its_verdicts_and_its_receipts() {
     let attempts = attempts();
-    assert_all(&with_exercise(), |id, story| {
+    assert_all(&with_task(), |id, story| {
         // Under another title, a course carries the story itself.
         let story = Scenario { title: "Mine".to_owned(), ..story.clone() };
         let copy = played(&written(&story)?.text)?;

@@ -161,7 +161,7 @@ fn is_passed_over(picture: &Picture, part: &str, text: &str) -> bool {
 /// Whether the session shows the picture that its scenario asks for, and does not warn.
 pub(crate) fn knows_its_focus(session: &Session, is_corrected: bool) -> bool {
     let is_listed =
-        describe::focuses(session.timeline()).iter().any(|(id, _)| *id == session.story().focus());
+        describe::views(session.timeline()).iter().any(|(id, _)| *id == session.story().view_id());
     // The notice about a corrected protocol says nothing about the focus.
     is_listed && (session.timeline().notice().is_none() || is_corrected)
 }

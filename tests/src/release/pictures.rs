@@ -159,7 +159,7 @@ fn view_inputs(_: &Path) -> Vec<(String, Value)> {
 fn documented_views() -> Result<Vec<(String, Value)>, Error> {
     let mut inputs = Vec::new();
     for (about, _) in protocols() {
-        let own = describe::focuses(opened(Scenario::plain(about.id, 1)?)?.timeline());
+        let own = describe::views(opened(Scenario::plain(about.id, 1)?)?.timeline());
         let own = own.into_iter().map(|(id, _)| id).filter(|id| !id.is_empty());
         for focus in BTreeSet::from_iter(own.chain(["graph", "sequence"])) {
             let written = json!({
@@ -178,7 +178,7 @@ fn focus_inputs() -> Result<Vec<(String, Value)>, Error> {
     let (stories, mut inputs) = (all(), Vec::new());
     for (about, _) in protocols() {
         let plain = Scenario::plain(about.id, 1)?;
-        for (focus, _) in describe::focuses(opened(plain.clone())?.timeline()).into_iter().skip(1) {
+        for (focus, _) in describe::views(opened(plain.clone())?.timeline()).into_iter().skip(1) {
             let has_focus = |it: &&Scenario| it.protocol == about.id && it.staging.focus() == focus;
             let story = stories.iter().map(|(_, story)| story).find(has_focus).unwrap_or(&plain);
             let usual = json!({
@@ -226,7 +226,7 @@ fn view(_: &Path, given: &Value) -> Observed {
     if let Some(written) = given.get("with_view") {
         let session = opened(link::decode(&link::encode_json(&written.to_string()))?)?;
         let warns = describe::view_warning(session.timeline()).is_some();
-        return Ok(json!({ "view": session.story().focus(), "warns": warns }));
+        return Ok(json!({ "view": session.story().view_id(), "warns": warns }));
     }
     let scenario = link::decode(&link::encode_json(&given["scenario"].to_string()))?;
     let is_corrected = scenario.runs_by().is_some();

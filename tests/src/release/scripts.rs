@@ -68,7 +68,7 @@ fn run_and_story(scenario: &Scenario) -> Observed {
     let run = played(scenario, end_of(scenario) + AFTERWARDS)?;
     let steps = || scenario.steps.iter();
     let answers = steps().filter_map(|step| Some(run.right_answer(step.question.as_ref()?)));
-    let tasks = steps().filter_map(|step| step.exercise.as_ref());
+    let tasks = steps().filter_map(|step| step.task.as_ref());
     let tasks =
         tasks.map(|task| json!({ "goal": task.goal.bare(), "moves": task.interventions_max }));
     let stored: Value = serde_json::from_str(&scenario.to_json())?;

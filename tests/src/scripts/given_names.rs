@@ -101,8 +101,8 @@ fn leftovers(story: &Scenario) -> BTreeSet<String> {
         go_to(&mut session, step.at_us);
         texts.extend(all_texts(&session));
     }
-    for (view, _) in describe::focuses(session.timeline()) {
-        session.set_focus(view);
+    for (view, _) in describe::views(session.timeline()) {
+        session.set_view(view);
         texts.extend(drawn(describe::picture(&session, SIZES[0])));
     }
     let spaced = |text: &str| format!(" {} ", text.replace(|it: char| !it.is_alphanumeric(), " "));

@@ -137,7 +137,7 @@ fn the_words_for_the_keys_of_a_file_give_the_verdicts_of_that_file() {
 #[test]
 fn a_goal_that_was_edited_in_the_file_is_no_longer_that_of_the_script() {
     let mut scenario = unsolved(NO_LEADER);
-    scenario.steps[0].exercise.as_mut().unwrap().goal.role = Some("candidate".to_owned());
+    scenario.steps[0].task.as_mut().unwrap().goal.role = Some("candidate".to_owned());
     assert_eq!(outcome(&scenario, Input::Crash { node: NodeId(1) }), TaskState::Done);
 }
 

@@ -175,7 +175,7 @@ fn every_protocol_can_be_shown_as_a_sequence_diagram() {
     for (about, _) in faultline_lab::protocols() {
         let scenario = Scenario::plain(about.id, 1).expect("it needs nothing else");
         let mut session = session_at(scenario, faultline_lab::Time(400_000));
-        session.set_focus("sequence");
+        session.set_view("sequence");
         for size in [PHONE, Point::new(1_400.0, 900.0)] {
             let picture = describe::picture(&session, size);
             let texts = places(&picture);
@@ -211,7 +211,7 @@ fn a_long_state_loses_whole_words() {
 
 fn picture(lines: &str, size: Point) -> Picture {
     let mut session = at_step(&script(lines), 0);
-    session.set_focus("sequence");
+    session.set_view("sequence");
     describe::picture(&session, size)
 }
 

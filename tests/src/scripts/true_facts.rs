@@ -13,7 +13,7 @@ fn end_of(lines: &str, view: &'static str) -> Session {
     scenario.remove_descriptions();
     let end = scenario.default_end();
     let mut session = session_at(scenario, end);
-    session.set_focus(view);
+    session.set_view(view);
     session
 }
 

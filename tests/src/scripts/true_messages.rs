@@ -23,7 +23,7 @@ fn at_step(scenario: &Scenario, step: usize) -> Session {
 
 fn picture(lines: &str, view: &str) -> Picture {
     let mut session = at_step(&script(lines), 0);
-    session.set_focus(view);
+    session.set_view(view);
     describe::picture(&session, Point::new(1_600.0, 500.0))
 }
 

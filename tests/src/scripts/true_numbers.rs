@@ -15,7 +15,7 @@ const RELAY: &str = "spread a rumour at A;A tells B;B tells C;C tells D";
 
 fn in_view(view: &str, lines: &str) -> Session {
     let mut session = end_of(lines);
-    session.set_focus(view);
+    session.set_view(view);
     session
 }
 
@@ -95,7 +95,7 @@ fn the_mean_wait_counts_those_who_still_wait() {
         assert_eq!(metric(&scenario, time, "mean_latency_ms").round(), mean);
         let mut session = session_at(scenario, time);
         assert_shows(&session, &format!("{mean} ms"));
-        session.set_focus("capacity");
+        session.set_view("capacity");
         assert_shows(&session, "if answered");
     }
 }
@@ -109,8 +109,8 @@ fn no_view_quotes_a_timeout_that_has_not_passed() {
         "bully A B C;set watch_ms = 777;A starts an election;crash A;C suspects A",
     ] {
         let mut session = end_of(lines);
-        for (view, _) in describe::focuses(session.timeline()) {
-            session.set_focus(view);
+        for (view, _) in describe::views(session.timeline()) {
+            session.set_view(view);
             let texts = drawn(describe::picture(&session, STAGE_SIZE)).join("|");
             assert!(!texts.contains("777"), "{lines}, {view}: {texts}");
         }

@@ -37,7 +37,7 @@ fn the_entries_of_a_crashed_server_stay_as_it_last_knew_them() {
             "{lines}"
         );
         for view in ["graph", "overview", "logs"] {
-            session.set_focus(view);
+            session.set_view(view);
             let table = describe::figure_table(&session, &DisplayState::default(), Figures::ALL);
             let own = table.iter().find(|it| it[0].starts_with(["A", "B", "C"][row])).expect(view);
             let own = own.join("|");
@@ -104,8 +104,8 @@ fn the_initials_of_the_protocols_own_names_give_way_too() {
         "supervision Top Boss X Y",
     ] {
         let mut session = end_of(&format!("{lines};wait 100ms"));
-        for (view, _) in describe::focuses(session.timeline()) {
-            session.set_focus(view);
+        for (view, _) in describe::views(session.timeline()) {
+            session.set_view(view);
             let texts = drawn(describe::picture(&session, STAGE_SIZE)).join(" ");
             assert!(texts.split(' ').all(|word| !["B", "B1"].contains(&word)), "{lines}: {texts}");
         }

@@ -35,7 +35,7 @@ fn authors_caption(lab: &LabHandle) -> Option<String> {
     let now = lab.read(|session| session.timeline().moment()).time;
     let (step, _) = story.steps.iter().zip(&story.moments).rfind(|(_, at)| **at == now)?;
     let question = step.question.as_ref().map(|question| &question.text);
-    let task = step.exercise.as_ref().map(|task| &task.text);
+    let task = step.task.as_ref().map(|task| &task.text);
     let mut texts = [Some(&step.text), question, task].into_iter().flatten();
     texts.find(|text| !text.is_empty()).map(|text| faultline_lab::markup::plain(text))
 }

@@ -25,13 +25,13 @@ pub(crate) fn view(telling: Option<&Telling>) -> Html {
 }
 
 fn step(telling: &Telling) -> Option<String> {
-    let StepView { text, question, exercise } = telling.story.steps.last()?;
+    let StepView { text, question, task } = telling.story.steps.last()?;
     let position = position("page-story-progress", telling);
     join_sentences([
         Some([&*position, ": ", text].concat()),
         question.as_ref().map(|it| [&*it.text, " ", &it.answers.join(" / ")].concat()),
         telling.your_move.clone().filter(|your_move| your_move != text),
-        exercise.as_ref().map(|it| words::plain("page-story-exercise") + " " + &it.text),
+        task.as_ref().map(|it| words::plain("page-story-exercise") + " " + &it.text),
     ])
 }
 

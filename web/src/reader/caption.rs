@@ -22,9 +22,9 @@ pub(super) fn view(props: &Props, telling: &Telling) -> Html {
         let text = explained.unwrap_or_else(|| glossary::marked(text));
         html! { <p class="caption-text">{ text }</p> }
     };
-    let exercise = telling.story.steps.last().and_then(|step| step.exercise.as_ref());
+    let task = telling.story.steps.last().and_then(|step| step.task.as_ref());
     let mut explanation = props.explanation.clone();
-    let task = match (&telling.task, exercise) {
+    let task = match (&telling.task, task) {
         (Some(task), _) => task::view_task(
             task,
             telling.playing,
@@ -32,7 +32,7 @@ pub(super) fn view(props: &Props, telling: &Telling) -> Html {
             explanation.take_if(|_| task.is_in_script),
             send,
         ),
-        (None, Some(exercise)) if telling.has_begun => task::view_unchecked_task(&exercise.text),
+        (None, Some(task)) if telling.has_begun => task::view_unchecked_task(&task.text),
         (None, _) => telling.your_move.as_deref().map(task::view_move).unwrap_or_default(),
     };
     let question_class = match &telling.question {

@@ -1,4 +1,4 @@
-//! The exercise of a story: what to do, how it stands, and the button that goes on with it.
+//! The task of a story: what to do, how it stands, and the button that goes on with it.
 
 use crate::actions::course_place;
 use crate::actions::user_actions::{Dialog, UserAction};
@@ -19,12 +19,12 @@ pub(super) fn view_move(text: &str) -> Html {
     html! { <div class="exercise your-move">{ view_text(text) }</div> }
 }
 
-/// An exercise that nobody checks, as in a swarm.
+/// A task that nobody checks, as in a swarm.
 pub(super) fn view_unchecked_task(text: &str) -> Html {
     html! { <div class="exercise">{ view_text(text) }</div> }
 }
 
-/// The exercise that the reader works on, below the step with this index.
+/// The task that the reader works on, below the step with this index.
 pub(super) fn view_task(
     task: &TaskView,
     playing: bool,
@@ -155,7 +155,7 @@ fn view_slider(slider: &Slider, state: TaskState, send: &Callback<UserAction>) -
     }
 }
 
-/// How the exercise stands, once the reader has begun it.
+/// How the task stands, once the reader has begun it.
 pub(super) fn verdict(task: &TaskView, playing: bool) -> Option<String> {
     Some(words::plain(match task.state {
         TaskState::Done => "page-story-done",

@@ -229,7 +229,7 @@ impl LabHandle {
     /// Shows another view of the protocol. Like the next two, it does not change the run.
     pub(crate) fn set_view(&self, id: &str) {
         self.0.has_change.set(true);
-        self.session_mut().set_focus(id);
+        self.session_mut().set_view(id);
     }
 
     /// Tells the views which node is selected.

@@ -83,7 +83,7 @@ pub fn may_predict(session: &Session) -> bool {
         let is_undecided = question.is_some_and(|it| it.chosen.is_some() && it.outcome.is_none());
         story.state == StoryPhase::Asks || (story.state == StoryPhase::Continues && is_undecided)
     });
-    !(is_asking || session.story().sets_exercise() || session.timeline().is_prerecorded())
+    !(is_asking || session.story().sets_task() || session.timeline().is_prerecorded())
 }
 
 fn forecast(session: &Session, flight: &FlightView) -> Verdict {

@@ -5,7 +5,7 @@ use super::texts::say;
 use crate::catalogue::protocol_catalogue;
 use crate::run::event_text::EventFormatter;
 use crate::scenario::story::STEPS_MAX;
-use crate::{Error, Exercise, Goal, HeadlessRun, Input, Scenario, Step};
+use crate::{Error, Goal, HeadlessRun, Input, Scenario, Step, Task};
 use faultline_kernel::{Span, Time};
 use faultline_sim::{EventKind, Record, ScheduledInput};
 
@@ -140,14 +140,14 @@ fn puzzle(solved: &Scenario, task: &str, id: &str, steps: &[CounterStep]) -> Sce
     puzzle.inputs.retain(|input| input.at == Time::ZERO);
     let first = steps.first().map_or("", |step| &step.text);
     let arguments = [("steps", steps.len().into()), ("first", first.into())];
-    let task = Exercise {
+    let task = Task {
         text: task.to_owned(),
         goal,
         using: PUZZLE_INPUTS.map(str::to_owned).into(),
         hint: say("explore-puzzle-hint", &arguments),
         shows: say("explore-puzzle-solved", &arguments),
-        ..Exercise::default()
+        ..Task::default()
     };
-    puzzle.steps = vec![Step { exercise: Some(task), ..first_page(solved, "explore-puzzle") }];
+    puzzle.steps = vec![Step { task: Some(task), ..first_page(solved, "explore-puzzle") }];
     puzzle
 }

@@ -307,7 +307,7 @@ fn step_caption(story: &StoryView) -> Caption {
         let answers: Vec<String> = question.answers.iter().map(|it| markup::plain(it)).collect();
         format!("{} ({})", markup::plain(&question.text), answers.join(" / "))
     });
-    let task = step.exercise.as_ref().map(|it| markup::plain(&it.text));
+    let task = step.task.as_ref().map(|it| markup::plain(&it.text));
     let task = task.map(|text| format!("{} {text}", say("export-your-turn", &[])));
     let question = [question, task].into_iter().flatten().collect::<Vec<_>>().join(" ");
     Caption { text: markup::plain(&step.text), question, is_dimmed: false }

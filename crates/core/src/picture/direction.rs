@@ -142,8 +142,8 @@ impl<'a> Direction<'a> {
         let Some((story, StoryPosition::Step(step))) = self.story.zip(self.position()) else {
             return false;
         };
-        let exercise = story.steps.get(step).and_then(|step| step.exercise.as_ref());
-        let mut kinds = exercise.into_iter().flat_map(|exercise| &exercise.using);
+        let task = story.steps.get(step).and_then(|step| step.task.as_ref());
+        let mut kinds = task.into_iter().flat_map(|task| &task.using);
         story.has_open_task(step)
             && kinds.any(|it| matches!(it.as_str(), "drop" | "duplicate" | "deliver" | "delay"))
     }
@@ -342,7 +342,7 @@ impl<'a> Direction<'a> {
                 at: step.at_us,
                 targets: pointer.into_iter().flat_map(Pointer::targets).collect(),
                 words: words.map(|it| translated(it)).max_by_key(|it| it.len()),
-                has_task: step.exercise.is_some(),
+                has_task: step.task.is_some(),
             }
         };
         layout::Direction {

@@ -17,7 +17,7 @@ pub fn carried(session: &Session) -> Scenario {
 pub(super) fn without_story(session: &Session, mut run: Scenario) -> Scenario {
     let mut staging = run.staging.without_script();
     staging.subject = run.view_and_subject().1;
-    let view = session.story().focus();
+    let view = session.story().view_id();
     (if view == sequence::VIEW { "" } else { view }).clone_into(&mut staging.focus);
     (staging.hide, staging.known_as, staging.is_in_tour) = Default::default();
     run.staging = staging;

@@ -118,7 +118,7 @@ fn checksum(story: &Scenario) -> u32 {
     };
     add(&story.seed.to_le_bytes());
     for step in &story.steps {
-        add(step.exercise.as_ref().map_or(&[], |task| task.text.as_bytes()));
+        add(step.task.as_ref().map_or(&[], |task| task.text.as_bytes()));
         if let Some(question) = &step.question {
             add(question.text.as_bytes());
             question.answers.iter().for_each(|answer| add(answer.text.as_bytes()));

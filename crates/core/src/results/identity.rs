@@ -80,7 +80,7 @@ impl StoryIdentity {
         let title = known_title(scenario).to_owned();
         let mut story = Scenario { title, ..scenario.clone() };
         for (index, step) in story.steps.iter_mut().enumerate() {
-            step.exercise.take_if(|_| !script::has_graded_task(scenario, index));
+            step.task.take_if(|_| !script::has_graded_task(scenario, index));
         }
         let value = written(&unread(story));
         let steps = list(&value, "steps");

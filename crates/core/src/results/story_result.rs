@@ -109,10 +109,10 @@ impl Achievements {
             if let Some(question) = &written.question {
                 questions.push(QuestionResult { step, text: question.text.clone(), chosen, right });
             }
-            if let Some(exercise) = &written.exercise
+            if let Some(task) = &written.task
                 && script::has_graded_task(scenario, step)
             {
-                tasks.push(TaskResult { step, text: exercise.text.clone(), solution });
+                tasks.push(TaskResult { step, text: task.text.clone(), solution });
             }
         }
         let identity = StoryIdentity::of(scenario);

@@ -1,7 +1,7 @@
 //! The story of a scenario: steps at which the run waits for the reader, questions that the run
-//! answers, and exercises that the simulator marks.
+//! answers, and tasks that the simulator marks.
 
-pub(crate) mod exercise;
+pub(crate) mod task;
 pub(crate) mod pointer;
 pub(crate) mod task_rules;
 
@@ -10,12 +10,12 @@ use crate::scenario::expectation::Expectation;
 use crate::scenario::input_validation::check_time;
 use crate::scenario::staging::{HIDDEN_PARTS, NAME_CHARS_MAX, check_line};
 use crate::{Error, Scenario};
-use exercise::Exercise;
 use faultline_kernel::{ProtocolInfo, Time};
 use faultline_picture::{HIDDEN_BRIEF, HIDDEN_FIELD, HIDDEN_LABEL, HIDDEN_MESSAGE, KEPT_LANE};
 use pointer::Pointer;
 use serde::{Deserialize, Deserializer, Serialize};
 use std::ops::RangeBounds;
+use task::Task;
 
 /// How many steps a story may have.
 pub(crate) const STEPS_MAX: usize = 200;
@@ -55,8 +55,8 @@ pub struct Step {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub question: Option<Question>,
     /// What the reader should bring about.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub exercise: Option<Exercise>,
+    #[serde(rename = "exercise", default, skip_serializing_if = "Option::is_none")]
+    pub task: Option<Task>,
 }
 
 /// A question about what happens next. The run answers it: the right answer is written nowhere.
@@ -173,20 +173,20 @@ impl Step {
             answers: question.answers.iter().map(answer).collect(),
             because: question.because.clone(),
         });
-        let exercise = self.exercise.as_ref().map(|exercise| Exercise {
-            text: exercise.text.clone(),
-            interventions_max: exercise.interventions_max,
-            goal: exercise.goal.bare(),
-            ..Exercise::default()
+        let task = self.task.as_ref().map(|task| Task {
+            text: task.text.clone(),
+            interventions_max: task.interventions_max,
+            goal: task.goal.bare(),
+            ..Task::default()
         });
-        Self { question, exercise, ..Self::new(self.at_us, self.text.clone()) }
+        Self { question, task, ..Self::new(self.at_us, self.text.clone()) }
     }
 
     /// Leaves out what it cannot have at its time, in a run with so many nodes.
     pub(crate) fn fit(&mut self, members: usize) {
         self.point = self.point.take().and_then(|point| point.among(members));
         self.begin_us.take_if(|begin| *begin > self.at_us);
-        if let Some(Exercise { start_us, goal, .. }) = &mut self.exercise {
+        if let Some(Task { start_us, goal, .. }) = &mut self.task {
             start_us.take_if(|start| *start > self.at_us);
             goal.down = goal.down.map(|down| down.min(members));
             goal.up.retain(|node| node.index() < members);
@@ -249,7 +249,7 @@ impl Scenario {
     pub(crate) fn has_open_task(&self, step: usize) -> bool {
         step + 1 == self.steps.len()
             && self.script().is_some()
-            && self.steps[step].exercise.as_ref().is_some_and(|exercise| exercise.goal.in_script)
+            && self.steps[step].task.as_ref().is_some_and(|task| task.goal.in_script)
     }
 }
 
@@ -266,10 +266,10 @@ pub(crate) fn check_steps(
     for (place, step) in steps.iter().enumerate() {
         let next = steps.get(place + 1).map(|next| next.at_us);
         check_step(step, next, about, members).map_err(|error| error.within(place))?;
-        if let Some(exercise) = &step.exercise
-            && !(scenario.has_open_task(place) && exercise.goal.bare() == exercise::Goal::default())
+        if let Some(task) = &step.task
+            && !(scenario.has_open_task(place) && task.goal.bare() == task::Goal::default())
         {
-            exercise.check(about).map_err(|error| error.within("exercise").within(place))?;
+            task.check(about).map_err(|error| error.within("exercise").within(place))?;
         }
         if let Some(pointer) = &step.point {
             pointer.check(members).map_err(|error| error.within("point").within(place))?;
@@ -286,8 +286,8 @@ pub(crate) fn check_steps(
         if step.begin_us > Some(step.at_us) {
             return Err(Error::new("it is after the step").within("begin_us").within(place));
         }
-        if let Some(exercise) = &step.exercise {
-            let checked = exercise.check_rules(step.at_us, members);
+        if let Some(task) = &step.task {
+            let checked = task.check_rules(step.at_us, members);
             checked.map_err(|error| error.within("exercise").within(place))?;
         }
     }

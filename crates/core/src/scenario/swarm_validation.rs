@@ -63,7 +63,7 @@ pub(crate) fn check(scenario: &Scenario, protocol: &ProtocolEntry) -> Result<(),
 
 /// Checks that the counts can answer the question of a step.
 fn check_step(step: &Step) -> Result<(), Error> {
-    if step.exercise.is_some() {
+    if step.task.is_some() {
         return Err(Error::new("a swarm has no exercises").within("exercise"));
     }
     let answers = step.question.iter().flat_map(|question| &question.answers);

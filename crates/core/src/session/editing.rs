@@ -6,10 +6,10 @@ use crate::session::{Session, describe};
 use faultline_kernel::NodeId;
 
 impl Session {
-    /// Shows another of [`describe::focuses`], or with `sequence` the sequence diagram. The run
+    /// Shows another of [`describe::views`], or with `sequence` the sequence diagram. The run
     /// stays as it is; links and files keep the choice. At a step with a view of its own, it
     /// applies to that step. An unknown id is ignored.
-    pub fn set_focus(&mut self, id: &str) {
+    pub fn set_view(&mut self, id: &str) {
         let former = former_focuses::view_of(self.timeline.protocol(), id).map(|(view, _)| view);
         if former.is_none() && !describe::has_view(&self.timeline, id) {
             return;

@@ -50,7 +50,7 @@ impl Session {
         }
         self.timeline.approach_destination();
         if had_tasks && !self.timeline.pending() {
-            self.mark_exercise();
+            self.mark_task_if_done();
         }
         self.timeline.pending()
     }
@@ -113,7 +113,7 @@ impl Session {
         }
         if !self.timeline.pending() {
             self.reader.progress_mut().ask_skipped_from(self.timeline.now());
-            self.mark_exercise();
+            self.mark_task_if_done();
         }
         Ok(())
     }

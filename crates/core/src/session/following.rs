@@ -12,7 +12,7 @@ impl Session {
     pub fn tell_story(&mut self) {
         self.reader.progress_mut().tell();
         if !self.timeline.pending() {
-            self.mark_exercise();
+            self.mark_task_if_done();
         }
     }
 

@@ -2,7 +2,7 @@
 
 use crate::catalogue::words::{say, span, word};
 use crate::run::expectation_check::count_role;
-use crate::scenario::story::exercise::Goal;
+use crate::scenario::story::task::Goal;
 use crate::session::timeline::Timeline;
 use faultline_kernel::{Span, Time};
 use faultline_script::goal_keys;

@@ -54,7 +54,7 @@ impl Session {
         self.timeline.truncate_redo(0);
         self.finish_move();
         // Time stands still while the reader works on a task.
-        if self.story().sets_exercise() {
+        if self.story().sets_task() {
             self.playback.pause();
         }
         Ok(())

@@ -17,7 +17,7 @@ impl Session {
         // An infinity or NaN would stay in the playback for ever.
         let elapsed_ms = if elapsed_ms.is_finite() { elapsed_ms } else { 0.0 };
         // A reader who has left the story waits for no step, only for the verdict of a task.
-        let hurry = if story.is_followed() || story.sets_exercise() {
+        let hurry = if story.is_followed() || story.sets_task() {
             self.reader.progress_mut().hurry(self.playback.felt_wait_ms(elapsed_ms))
         } else {
             1.0

@@ -85,10 +85,8 @@ fn replay(session: &mut Session, solution: &Solution, step: usize) -> Result<boo
     // A task may start before its step, but only for a reader who has been there.
     let set_at = session.reader.progress().steps[step].at_us;
     replay_command(session, Command::RunTo(set_at))?;
-    let start = session.timeline.opened_scenario().steps[step]
-        .exercise
-        .as_ref()
-        .and_then(|exercise| exercise.start_us);
+    let start =
+        session.timeline.opened_scenario().steps[step].task.as_ref().and_then(|task| task.start_us);
     let mut suggested = vec![Time::ZERO, set_at, start.unwrap_or(set_at)];
     let (mut is_timed_by_hand, mut earliest) = (false, Moment::default());
     for intervention in &solution.interventions {

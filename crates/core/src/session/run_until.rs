@@ -2,7 +2,7 @@
 
 use crate::base::panels_and_rows::MarkLevel;
 use crate::catalogue::words;
-use crate::scenario::story::exercise::Goal;
+use crate::scenario::story::task::Goal;
 use crate::session::Session;
 use crate::session::goals::goal_lacks;
 use crate::session::timeline::Timeline;

@@ -26,8 +26,8 @@ impl Session {
         }
     }
 
-    /// Stops the run when the exercise is done.
-    pub(super) fn mark_exercise(&mut self) {
+    /// Stops the run when the task is done.
+    pub(super) fn mark_task_if_done(&mut self) {
         if let Some(step) = self.story().newly_solved_task() {
             self.reader.note_solution(&self.timeline, step);
             self.playback.pause();
@@ -35,7 +35,7 @@ impl Session {
         }
     }
 
-    /// Goes on to a later time, but not past a moment at which an exercise is decided.
+    /// Goes on to a later time, but not past a moment at which a task is decided.
     pub(super) fn advance_watching(&mut self, time: Time) {
         for _ in 0..CHECKS_MAX {
             let Some((check, deadline)) = self.story().next_check() else {
@@ -50,9 +50,9 @@ impl Session {
         }
     }
 
-    /// Stops the run if the exercise is done, or its time has run out since `before`.
+    /// Stops the run if the task is done, or its time has run out since `before`.
     pub(super) fn watch(&mut self, before: Time, deadline: Time) {
-        self.mark_exercise();
+        self.mark_task_if_done();
         // The next move of a solution that is shown may come at this very time.
         let goes_on = self.story().next_check().is_some_and(|(_, next)| next > deadline);
         if before < deadline && deadline <= self.timeline.now() && !goes_on {

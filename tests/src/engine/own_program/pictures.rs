@@ -42,7 +42,7 @@ fn a_story_that_points_has_the_cards_unless_it_asks_for_the_graph() {
         let mut session = open(scenario("broadcast", "gossip", &format!("{focus}\n{steps}")));
         apply(&mut session, Command::RunTo(Time(1_000_000)));
         assert_eq!(
-            (session.story().focus(), describe::view_warning(session.timeline())),
+            (session.story().view_id(), describe::view_warning(session.timeline())),
             (view, None)
         );
         assert_eq!(describe::target_warnings(&session, STAGE), [""; 0]);

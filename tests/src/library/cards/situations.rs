@@ -172,14 +172,14 @@ fn nothing_is_predicted_during_a_question_or_a_task() {
     let (mut questions, mut tasks) = (0, 0);
     for (id, story) in scenarios().iter().filter(|(_, story)| story.protocol == "raft") {
         for (index, step) in story.steps.iter().enumerate() {
-            if step.question.is_none() && step.exercise.is_none() {
+            if step.question.is_none() && step.task.is_none() {
                 continue;
             }
             let session = at_step(story, index);
             let Some(&message) = in_flight(&session).first() else { continue };
             assert_eq!(card(&session, message).verdict, None, "{id}, step {index}");
             questions += usize::from(session.story().waits_for_answer());
-            tasks += usize::from(session.story().sets_exercise());
+            tasks += usize::from(session.story().sets_task());
         }
     }
     assert!(questions > 0 && tasks > 0, "{questions} questions and {tasks} tasks");

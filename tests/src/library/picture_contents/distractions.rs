@@ -78,7 +78,7 @@ fn a_stale_read_is_not_green() {
         describe::properties(session.timeline()).into_iter().find_map(|property| property.broken);
     let broken = broken.expect("a read is stale");
     apply(&mut session, Command::Seek(broken.moment));
-    session.set_focus("overview");
+    session.set_view("overview");
     let picture = describe::picture(&session, STAGES[0]);
     let clients = picture.marks.iter().filter(|it| matches!(it.subject, Subject::Client(_)));
     let ink = |shape: &Shape| if let Shape::Text(.., ink) = shape { Some(*ink) } else { None };
@@ -89,7 +89,7 @@ fn a_stale_read_is_not_green() {
 #[test]
 fn a_member_that_suspects_another_does_not_have_the_colour_of_a_fault() {
     let mut session = story("swim", "one-way-alone");
-    session.set_focus("news");
+    session.set_view("news");
     let mut suspecting = 0;
     for picture in steps(&mut session) {
         for node in (0..).map(NodeId).take(session.timeline().nodes()).map(Subject::Node) {

@@ -41,7 +41,7 @@ fn a_node_of_a_pattern_stays_where_it_is_dropped_until_it_is_put_back() {
     let node = NodeId(0);
     for (stage, view) in STAGES.into_iter().flat_map(|stage| [(stage, ""), (stage, "logs")]) {
         let mut session = story("leader-cut-off");
-        session.set_focus(view);
+        session.set_view(view);
         let (home, short_link) = (cards(&session, stage), saved::fragment(session.timeline()));
         drag(&mut session, stage, node, Point::new(0.0, 40.0));
         drag(

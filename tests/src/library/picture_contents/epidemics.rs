@@ -13,7 +13,7 @@ pub(super) fn view_at(protocol: &str, story: &str, view: &str, time_us: u64) -> 
     let mut scenario = faultline_lab::library_scenario(protocol, story).expect("it is there");
     scenario.remove_steps(..);
     let mut session = open(&scenario);
-    session.set_focus(view);
+    session.set_view(view);
     go_to(&mut session, Time(time_us));
     describe::picture(&session, Point::new(900.0, 520.0))
 }

@@ -185,7 +185,7 @@ fn every_stale_read_is_amber_and_a_fresh_one_is_not() {
         describe::properties(session.timeline()).into_iter().find_map(|property| property.broken);
     let moment = broken.expect("a read is stale").moment;
     apply(&mut session, Command::Seek(moment));
-    session.set_focus("overview");
+    session.set_view("overview");
     let mut leaders = describe::scene(session.timeline()).nodes;
     leaders.retain(|node| node.role.id == "leader");
     leaders.sort_by_key(|node| node.badge);

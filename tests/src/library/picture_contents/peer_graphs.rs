@@ -12,7 +12,7 @@ const N2: NodeId = NodeId(1);
 /// A playground, some time after these inputs were made in a quiet moment.
 fn after(protocol: &str, view: &str, inputs: Vec<Input>, wait_ms: u64) -> Session {
     let mut session = open(&library_scenario(protocol, "playground").expect("it has one"));
-    session.set_focus(view);
+    session.set_view(view);
     go_to(&mut session, Time(1_100_000));
     for input in inputs {
         apply(&mut session, Command::Intervene(input));

@@ -8,7 +8,7 @@ fn playground_at(protocol: &str, view: &str, time_ms: u64) -> Session {
     let mut session =
         Session::open(library_scenario(protocol, "playground").expect("it is in the library"))
             .expect("it is sound");
-    session.set_focus(view);
+    session.set_view(view);
     while session.work(100_000) {}
     go_to(&mut session, Time(time_ms * 1_000));
     session

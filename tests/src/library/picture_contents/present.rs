@@ -197,7 +197,7 @@ fn the_name_of_a_quorum_is_below_one_of_its_members() {
 fn the_table_of_logs_stands_beside_the_graph_in_a_playground() {
     let mut session = writing();
     apply(&mut session, Command::Intervene(Input::cut(&[vec![N1, NodeId(4)]])));
-    session.set_focus("logs");
+    session.set_view("logs");
     after(&mut session, 50);
     let mut display = DisplayState::default();
     playground::point_at_narration(&session, &mut display).expect("it is a playground");
@@ -260,7 +260,7 @@ fn the_sites_that_know_a_rumour_are_counted() {
 fn a_spare_is_not_a_site_that_the_rumour_has_missed() {
     let mut session = open(&link::decode("p=rumour&scene=sandbox&n=4").expect("it is a link"));
     assert!(texts(&after(&mut session, 3_000), |_| true).contains(&"4 of 4 know"));
-    session.set_focus("rounds");
+    session.set_view("rounds");
     let picture = describe::picture(&session, STAGES[0]);
     let written = texts(&picture, |_| true);
     assert!(written.contains(&"know it: 4") && !written.contains(&"missed"), "{written:?}");
@@ -272,12 +272,12 @@ fn a_stored_story_without_a_focus_gets_the_view_that_it_was_written_for() {
         let mut written = json!(Scenario::plain(protocol, 1).expect("it is there"));
         written["steps"] = json!([{ "at_us": 1_000, "text": "Look.", "point": { "on": ["n1"] } }]);
         let mut session = open(&Scenario::from_value(&written).expect("it is sound"));
-        assert_eq!(session.story().focus(), former);
-        session.set_focus("");
+        assert_eq!(session.story().view_id(), former);
+        session.set_view("");
         assert_eq!(
             open(&link::decode(&saved::fragment(session.timeline())).expect("it is a link"))
                 .story()
-                .focus(),
+                .view_id(),
             ""
         );
     }
@@ -291,7 +291,7 @@ fn a_link_that_resizes_a_story_opens_its_run_in_the_graph() {
         assert_eq!((&resized.inputs, resized.seed), (&whole.inputs, whole.seed), "{story}");
         let [whole, resized, reseeded] = [whole, resized, decode("&seed=99")].map(|it| open(&it));
         let shown = |session: &Session| {
-            (session.story().focus().to_owned(), session.timeline().node_place(N1))
+            (session.story().view_id().to_owned(), session.timeline().node_place(N1))
         };
         assert_eq!(shown(&resized), (String::new(), None), "{story}");
         assert_ne!(shown(&whole), shown(&resized), "{story}");
@@ -326,7 +326,7 @@ fn no_view_of_a_sandbox_draws_a_spare_or_leaves_the_stage() {
     for (protocol, count) in PROTOCOLS.into_iter().zip([4, 0, 10]) {
         let mut session = sandbox(protocol, 100);
         let views: Vec<String> =
-            describe::focuses(session.timeline()).iter().map(|it| it.0.into()).collect();
+            describe::views(session.timeline()).iter().map(|it| it.0.into()).collect();
         let spares = session.timeline().absent_nodes();
         assert!(views.len() > 1 && spares.len() == count, "{protocol}");
         let cut = Input::cut(&[vec![N1, NodeId(2)]]);
@@ -334,7 +334,7 @@ fn no_view_of_a_sandbox_draws_a_spare_or_leaves_the_stage() {
             apply(&mut session, Command::Intervene(input));
             after(&mut session, 400);
             for (view, size) in views.iter().flat_map(|view| STAGES.map(|size| (view, size))) {
-                session.set_focus(view);
+                session.set_view(view);
                 let place = format!(
                     "{protocol} “{view}” at {}, {}",
                     session.timeline().moment().time,

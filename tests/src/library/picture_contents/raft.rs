@@ -161,7 +161,7 @@ fn a_joint_configuration_counts_votes_in_each_list() {
 #[test]
 fn the_time_between_two_leaders_is_measured() {
     let mut session = open(&library_scenario("raft", "removed-disrupts").expect("it is there"));
-    session.set_focus("timeline");
+    session.set_view("timeline");
     go_to(&mut session, Time(480_000));
     let picture = describe::picture(&session, Point::new(900.0, 520.0));
     assert!(in_figure(&picture).contains(&"no leader for 163 ms"));
@@ -318,7 +318,7 @@ fn every_focus_draws_a_run_with_every_kind_of_fault() {
     for story in ["all-at-once", "lease-slow-clock"] {
         let scenario = library_scenario("raft", story).expect("it is there");
         let focuses: Vec<String> =
-            describe::focuses(open(&scenario).timeline()).iter().map(|it| it.0.into()).collect();
+            describe::views(open(&scenario).timeline()).iter().map(|it| it.0.into()).collect();
         assert!(focuses.len() > 1);
         for focus in focuses {
             let mut written = serde_json::to_value(&scenario).expect("it can be written");

@@ -31,7 +31,7 @@ fn two_leaders(steps: &Value) -> Scenario {
 
 fn shown(scenario: &Scenario, view: &str, time_ms: u64, size: Point) -> Picture {
     let mut session = open(scenario);
-    session.set_focus(view);
+    session.set_view(view);
     go_to(&mut session, Time(time_ms * 1_000));
     describe::picture(&session, size)
 }

@@ -23,7 +23,7 @@ fn a_node_that_misses_a_request_no_longer_shows_its_earlier_outcome() {
             scenario.inputs.push(serde_json::from_value(input).expect("it is an input"));
         }
         let mut session = open(&scenario);
-        session.set_focus(view);
+        session.set_view(view);
         let is_shown = [105_000, 250_000].map(|time| {
             go_to(&mut session, Time(time));
             let picture = describe::picture(&session, Point::new(900.0, 520.0));

@@ -116,7 +116,7 @@ fn the_overview_of_a_balancer_has_the_waiting_times() {
     let mut session = open(&without_steps(scenario));
     go_to(&mut session, Time(1_000_000));
     let mut has = |focus, start| {
-        session.set_focus(focus);
+        session.set_view(focus);
         let picture = describe::picture(&session, Point::new(900.0, 520.0));
         texts(&picture, |_| true).iter().any(|text| text.starts_with(start))
     };

@@ -123,7 +123,7 @@ fn no_node_makes_way_for_the_headings_of_a_view_that_counts_only_in_a_partition(
     for (protocol, view) in [("raft", "logs"), ("antientropy", "sites"), ("broadcast", "tree")] {
         let start = faultline_lab::library_scenario(protocol, super::SCENE).expect("it is there");
         let mut session = open(&start);
-        session.set_focus(view);
+        session.set_view(view);
         assert_eq!(
             problems_on(&saved::scenario(session.timeline()), STAGES[0]),
             [""; 0],

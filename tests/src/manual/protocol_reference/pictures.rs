@@ -10,7 +10,7 @@ pub(super) fn write(page: &mut Markdown, protocol: &str, folder: &str) {
     let texts = fs::read_to_string(in_repo(folder).join("en.ftl")).expect("it has texts");
     page.heading("Pictures");
     page.paragraph(&format!("**What to watch.** {}", to_watch(folder)));
-    let views = describe::focuses(session.timeline()).into_iter().filter(|(id, _)| !id.is_empty());
+    let views = describe::views(session.timeline()).into_iter().filter(|(id, _)| !id.is_empty());
     let views: Vec<String> = views.map(|(id, name)| named(id, &name)).collect();
     if !views.is_empty() {
         page.paragraph(&format!("Views: {}.", views.join(", ")));

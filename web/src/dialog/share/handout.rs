@@ -46,7 +46,7 @@ pub(super) fn HandoutForm(props: &RunProps) -> Html {
         .and_then(Result::ok)
         .map(|file| setting(&outcome).reform(move |deliver: Delivery| deliver(&file)));
     let steps = &props.run.here.steps;
-    let asks = steps.iter().any(|step| step.question.is_some() || step.exercise.is_some());
+    let asks = steps.iter().any(|step| step.question.is_some() || step.task.is_some());
     let edit = if is_whole { Html::default() } else { props.edit_button() };
     let sheet = |file: Rc<HandoutFile>| {
         printing::add_handout_styles();

@@ -70,7 +70,7 @@ impl RunPage {
         let is_tour = matches!(self.screen, Screen::Tour(_));
         // The tasks of a tour can be solved whatever the options say.
         let is_for_task =
-            is_tour && inputs.is_some() && self.lab.read(|session| session.story().sets_exercise());
+            is_tour && inputs.is_some() && self.lab.read(|session| session.story().sets_task());
         let refuse = |id| UserAction::Banner(Some(words::plain(id)));
         match action {
             _ if !is_for_task && !action.is_allowed(options) => refuse("page-only-shows"),
@@ -116,9 +116,7 @@ fn rules(session: &Session, layout: Layout, options: &ViewOptions) -> Option<Rul
             (Vec::new(), "page-allows-no-more")
         }
         (Layout::Tour, Some(task)) => return of_task(&task),
-        (Layout::Tour, None) if session.story().sets_exercise() => {
-            (Vec::new(), "page-allows-no-more")
-        }
+        (Layout::Tour, None) if session.story().sets_task() => (Vec::new(), "page-allows-no-more"),
         _ if session.timeline().is_recording() => (Vec::new(), "recording-cannot-branch"),
         _ if !options.has_tools() => (Vec::new(), "page-only-shows"),
         (Layout::First, _) => (crashes(), "page-hint-crash"),

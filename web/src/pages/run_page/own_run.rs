@@ -84,8 +84,7 @@ impl RunPage {
     /// What the protocol adds to the menu of a node, in the playground and in an example.
     pub(super) fn node_offers(&self) -> Option<Callback<NodeId, Vec<Offer>>> {
         let (chunk, lab) = (playground::loaded(&self.lab)?, self.lab.clone());
-        let is_free =
-            self.own_run.is_example && !lab.read(|session| session.story().sets_exercise());
+        let is_free = self.own_run.is_example && !lab.read(|session| session.story().sets_task());
         let offers = move |node| (chunk.node_offers)(&lab, node);
         (is_free || self.own_run.extent == Some(Extent::Whole)).then(|| offers.into())
     }

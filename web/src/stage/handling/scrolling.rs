@@ -14,7 +14,7 @@ impl HandlingProps {
     pub(super) fn drag_scrolls(&self) -> bool {
         let (lab, allowed) = (&self.stage.lab, &self.stage.allowed);
         let asks_for_stroke = allowed.asks_for(&super::strokes::KINDS);
-        lab.read(|session| session.story().focus() == SEQUENCE_VIEW)
+        lab.read(|session| session.story().view_id() == SEQUENCE_VIEW)
             && lab.with_painter(|painter| painter.picture.has_lanes) == Some(true)
             && allowed.can_seek
             && !asks_for_stroke

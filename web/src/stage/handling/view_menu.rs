@@ -24,7 +24,7 @@ impl Handling {
     pub(super) fn view_menu(&self, ctx: &Context<Self>) -> Html {
         let (lab, send) = (&ctx.props().stage.lab, &ctx.props().stage.send);
         let (views, shown) = lab.read(|session| {
-            (describe::focuses(session.timeline()), session.story().focus().to_owned())
+            (describe::views(session.timeline()), session.story().view_id().to_owned())
         });
         let sequence = (SEQUENCE_VIEW, words::plain("page-view-sequence"));
         let name = match views.iter().chain([&sequence]).find(|(id, _)| *id == shown) {

@@ -106,7 +106,7 @@ fn verdicts(scenario: &Scenario) -> Result<Vec<Option<String>>, Error> {
 /// The paragraphs of a step's text, question and task. Each is a list of styles with their texts.
 fn caption<'a>(step: &'a Step, your_move: Option<&'a String>) -> Vec<Vec<[&'a str; 2]>> {
     let question = step.question.as_ref().map(|question| &question.text);
-    let task = step.exercise.as_ref().map(|task| &task.text);
+    let task = step.task.as_ref().map(|task| &task.text);
     let task = task.or(your_move.filter(|text| **text != step.text));
     let texts = [Some(&step.text), question, task].into_iter().flatten();
     let named = |(style, text)| match style {

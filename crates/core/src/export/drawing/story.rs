@@ -319,7 +319,7 @@ fn lay_out_tables(tables: Vec<StepTable>, story: &Scenario) -> Vec<Picture> {
 /// only if the step has no text.
 fn caption(index: usize, step: &Step) -> Caption {
     let question = step.question.as_ref().map(|question| &question.text);
-    let task = step.exercise.as_ref().filter(|_| step.text.is_empty()).map(|task| &task.text);
+    let task = step.task.as_ref().filter(|_| step.text.is_empty()).map(|task| &task.text);
     let texts = [Some(&step.text), question, task].into_iter().flatten();
     let text = texts.map(|text| markup::plain(translated(text))).collect::<Vec<_>>().join(" ");
     let text = shortened(plain_line(&text).trim(), CAPTION_CHARS_MAX);

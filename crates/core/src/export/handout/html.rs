@@ -85,9 +85,9 @@ pub(super) fn step(
     let step = &scenario.steps[place];
     let text = paragraphs(&format!("<b>{number}.</b> "), &step.text);
     let question = step.question.as_ref().map(question).unwrap_or_default();
-    let task = step.exercise.as_ref().map(|exercise| {
-        let text = paragraphs(&lead("export-your-turn", &[]), &exercise.text);
-        let limit = exercise.interventions_max.map(|count| {
+    let task = step.task.as_ref().map(|task| {
+        let text = paragraphs(&lead("export-your-turn", &[]), &task.text);
+        let limit = task.interventions_max.map(|count| {
             let limit = say("export-interventions", &[("count", count.into())]);
             format!("<p>{}</p>\n", xml_text(&limit))
         });
@@ -131,13 +131,13 @@ pub(super) fn answers(
         let right = format!("<p><b>{}</b></p>\n", answer(question, right));
         html += &entry([asked, right, paragraphs("", &question.because)].concat());
     }
-    if let Some(exercise) = &step.exercise
-        && !(exercise.hint.is_empty() && exercise.shows.is_empty())
+    if let Some(task) = &step.task
+        && !(task.hint.is_empty() && task.shows.is_empty())
     {
-        let asked = paragraphs(&number, &exercise.text);
-        let heading = (!exercise.hint.is_empty()).then(|| lead("export-hint", &[]));
-        let hint = paragraphs(&heading.unwrap_or_default(), &exercise.hint);
-        html += &entry([asked, hint, paragraphs("", &exercise.shows)].concat());
+        let asked = paragraphs(&number, &task.text);
+        let heading = (!task.hint.is_empty()).then(|| lead("export-hint", &[]));
+        let hint = paragraphs(&heading.unwrap_or_default(), &task.hint);
+        html += &entry([asked, hint, paragraphs("", &task.shows)].concat());
     }
     html
 }

@@ -27,8 +27,8 @@ pub(super) fn with_story(
         let asks_nothing = question.is_some_and(|question| {
             empty(&question.text) || question.answers.iter().any(|answer| empty(&answer.text))
         });
-        let exercise = step.exercise.as_ref();
-        empty(&step.text) || asks_nothing || exercise.is_some_and(|it| empty(&it.text))
+        let task = step.task.as_ref();
+        empty(&step.text) || asks_nothing || task.is_some_and(|it| empty(&it.text))
     });
     if let Some(place) = unwritten {
         return Err(Error::new(say("story-unwritten", &[("step", (place as u64 + 1).into())])));

@@ -29,10 +29,10 @@ fn make_readable(session: &Session, step: &mut Step, next: Option<Time>) {
         let answers: Vec<String> = answers.filter(|text| !is_empty(text)).collect();
         texts.extend([question.text, answers.join(" / "), question.because]);
     }
-    let exercise = step.exercise.take_if(|it| is_empty(&it.text) || it.check(about).is_err());
-    texts.extend(exercise.map(|exercise| exercise.text));
+    let task = step.task.take_if(|it| is_empty(&it.text) || it.check(about).is_err());
+    texts.extend(task.map(|task| task.text));
     texts.retain(|text| !is_empty(text));
-    let has_more = step.question.is_some() || step.exercise.is_some();
+    let has_more = step.question.is_some() || step.task.is_some();
     step.text = if texts.is_empty() && has_more { "…".to_owned() } else { texts.join(" ") };
 }
 

@@ -137,9 +137,9 @@ fn steps_until(story: &Scenario, time: Time) -> Vec<Step> {
         }
         step.question.take_if(|question| question.decided_at() > time);
         if index + 1 == count {
-            (step.exercise, step.button) = (None, None);
+            (step.task, step.button) = (None, None);
         }
-        let is_empty = step.text.is_empty() && step.question.is_none() && step.exercise.is_none();
+        let is_empty = step.text.is_empty() && step.question.is_none() && step.task.is_none();
         (!is_empty).then_some(step)
     };
     (0..count).filter_map(kept).collect()
@@ -153,8 +153,8 @@ fn make_way(kept: &mut [Step], new: &mut Vec<Step>, time: Time, can_move: bool) 
         let earlier = Time(time.0 - 1);
         for step in kept {
             step.at_us = step.at_us.min(earlier);
-            if let Some(exercise) = &mut step.exercise {
-                exercise.start_us = exercise.start_us.min(Some(earlier));
+            if let Some(task) = &mut step.task {
+                task.start_us = task.start_us.min(Some(earlier));
             }
             let answers = step.question.iter_mut().flat_map(|question| &mut question.answers);
             for condition in answers.filter_map(|answer| answer.condition.as_mut()) {

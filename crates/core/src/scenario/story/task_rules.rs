@@ -1,11 +1,11 @@
-//! The rules of an exercise: which inputs it allows, and which limits it can have.
+//! The rules of a task: which inputs it allows, and which limits it can have.
 
 use crate::Error;
 use crate::base::error::quoted;
 use crate::base::unknown_names::nearest_first;
 use crate::scenario::input_validation::check_time;
 use crate::scenario::staging::check_exists;
-use crate::scenario::story::exercise::{Exercise, Goal};
+use crate::scenario::story::task::{Goal, Task};
 use faultline_kernel::Time;
 use faultline_sim::{Input, Override};
 
@@ -14,14 +14,14 @@ pub(crate) const INPUT_KINDS: &str = "crash crash-some restart pause resume lose
 request cut heal cut-link heal-link loss duplication latency disk drop duplicate deliver delay \
 hold";
 
-impl Exercise {
+impl Task {
     /// Whether the reader may intervene like this.
     pub(crate) fn allows<R>(&self, input: &Input<R>) -> bool {
         let Some(kind) = input_kind(input) else { return false };
         self.using.is_empty() || self.using.iter().any(|allowed| allowed == kind)
     }
 
-    /// Checks the rules of an exercise that is set at this time.
+    /// Checks the rules of a task that is set at this time.
     pub(crate) fn check_rules(&self, set_at: Time, members: usize) -> Result<(), Error> {
         let known: Vec<&str> = INPUT_KINDS.split(' ').collect();
         for (place, kind) in self.using.iter().enumerate() {

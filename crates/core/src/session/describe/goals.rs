@@ -1,12 +1,12 @@
 //! What a run can bring about, in words.
 
 use crate::catalogue::words::{self, say, span, word};
-use crate::scenario::story::exercise::Goal;
+use crate::scenario::story::task::Goal;
 use crate::session::run_until::StopCondition;
 use crate::session::timeline::Timeline;
 use faultline_kernel::{Importance, Time};
 
-/// What an exercise can ask for, each with a text.
+/// What a task can ask for, each with a text.
 #[must_use]
 pub fn possible_goals(timeline: &Timeline) -> Vec<(String, Goal)> {
     let about = timeline.about();
@@ -26,7 +26,7 @@ pub fn possible_goals(timeline: &Timeline) -> Vec<(String, Goal)> {
     goals.into_iter().map(|goal| (goal_text(timeline, &goal), goal)).collect()
 }
 
-/// The goal of an exercise, in words.
+/// The goal of a task, in words.
 #[must_use]
 pub fn goal_text(timeline: &Timeline, goal: &Goal) -> String {
     let about = timeline.about();
@@ -62,7 +62,7 @@ pub fn stop_conditions(timeline: &Timeline) -> Vec<(String, StopCondition)> {
 
 #[cfg(test)]
 mod tests {
-    use crate::{Exercise, Scenario, Session, describe};
+    use crate::{Scenario, Session, Task, describe};
 
     #[test]
     fn every_goal_on_offer_can_be_set_and_has_a_text() {
@@ -70,8 +70,8 @@ mod tests {
             let scenario = Scenario::plain(protocol, 1).expect("it exists");
             let session = Session::open(scenario).expect("it is valid");
             for (text, goal) in describe::possible_goals(session.timeline()) {
-                let exercise = Exercise { text: "Do it.".into(), goal, ..Exercise::default() };
-                assert!(exercise.check(session.timeline().about()).is_ok(), "{protocol}: {text}");
+                let task = Task { text: "Do it.".into(), goal, ..Task::default() };
+                assert!(task.check(session.timeline().about()).is_ok(), "{protocol}: {text}");
             }
         }
     }

@@ -136,7 +136,7 @@ pub(crate) fn direction<'a>(session: &'a Session, display: &'a DisplayState) -> 
 /// The id and the name of each picture that the protocol has, the usual one first. Empty if it
 /// has only that.
 #[must_use]
-pub fn focuses(timeline: &Timeline) -> Vec<(&'static str, String)> {
+pub fn views(timeline: &Timeline) -> Vec<(&'static str, String)> {
     let prefix = [timeline.about().id, "-picture-focus"].concat();
     let focus = |id: &'static str| {
         let focus = id.strip_prefix(&prefix)?;
@@ -147,5 +147,5 @@ pub fn focuses(timeline: &Timeline) -> Vec<(&'static str, String)> {
 
 /// Whether the protocol has this view of its own, or it is the one that all protocols have.
 pub(in crate::session) fn has_view(timeline: &Timeline, id: &str) -> bool {
-    id == sequence::VIEW || focuses(timeline).iter().any(|(known, _)| *known == id)
+    id == sequence::VIEW || views(timeline).iter().any(|(known, _)| *known == id)
 }

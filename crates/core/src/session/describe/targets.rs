@@ -1,6 +1,6 @@
 //! What a step can point at, and warnings about a view or a target that is not there.
 
-use super::pictures::{focuses, has_view, scene};
+use super::pictures::{has_view, scene, views};
 use crate::base::unknown_names::nearest_first;
 use crate::catalogue::words;
 use crate::picture::{self, Picture, Point, PossibleTarget};
@@ -34,13 +34,13 @@ pub fn target_warnings(session: &Session, size: Point) -> Vec<String> {
 /// A warning if the scenario asks for a view that its protocol does not have.
 #[must_use]
 pub fn view_warning(timeline: &Timeline) -> Option<String> {
-    let views = [timeline.opened_scenario().view_and_subject().0].into_iter();
+    let own = [timeline.opened_scenario().view_and_subject().0].into_iter();
     let is_unknown = |view: &&str| !view.is_empty() && !has_view(timeline, view);
     let of_steps = timeline.opened_scenario().views_of_steps();
     let of_steps = of_steps.map(|focus| former_focuses::read_in_story(timeline.protocol(), focus));
-    let wanted = views.chain(of_steps).find(is_unknown)?;
+    let wanted = own.chain(of_steps).find(is_unknown)?;
     let known: Vec<&str> =
-        focuses(timeline).iter().map(|(id, _)| *id).filter(|id| !id.is_empty()).collect();
+        views(timeline).iter().map(|(id, _)| *id).filter(|id| !id.is_empty()).collect();
     let arguments = [("view", wanted.into()), ("nearest", nearest(wanted, &known).into())];
     Some(words::say("lab-unknown-view", &arguments))
 }
@@ -126,7 +126,7 @@ mod tests {
 
     #[test]
     fn an_unknown_view_is_a_notice_that_names_the_nearest_one() {
-        let (known, _) = describe::focuses(pointing_at("n1").timeline())[1];
+        let (known, _) = describe::views(pointing_at("n1").timeline())[1];
         let open = |focus: &str| {
             let written =
                 json!({ "format": 1, "protocol": "raft", "version": 3, "seed": 1, "focus": focus });

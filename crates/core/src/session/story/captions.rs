@@ -55,7 +55,7 @@ impl Place {
             |it: &usize| steps[*it].question.is_some() && steps[*it].last_moment() == now;
         let is_reached = now >= steps[step].at_us;
         // A question or a task needs no caption, and an earlier one would not be about it.
-        let asks = steps[current].question.is_some() || steps[current].exercise.is_some();
+        let asks = steps[current].question.is_some() || steps[current].task.is_some();
         let first = if asks { current } else { 0 };
         let is_due = |it: &usize| steps[*it].at_us <= now && !steps[*it].text.is_empty();
         Some(Self {

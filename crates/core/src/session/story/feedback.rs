@@ -37,8 +37,8 @@ impl Story<'_> {
         // The session's own direction depends on this feedback.
         let direction =
             Direction::of_story(self.timeline.opened_scenario(), None).in_task(self.step_of_task());
-        let direction = direction.staged_by(self.timeline.opened_scenario(), self.focus());
-        let max = self.reader.progress.exercise(self.step_of_task()?)?.interventions_max;
+        let direction = direction.staged_by(self.timeline.opened_scenario(), self.view_id());
+        let max = self.reader.progress.task(self.step_of_task()?)?.interventions_max;
         let can_move =
             !self.reader.shows_solution && max.is_none_or(|max| counted.len() < max as usize);
         let mut feedback = (stored::player().ok()?.explain)(&FailedAttempt {

@@ -160,14 +160,13 @@ impl StoryReader {
         if !self.shows_solution {
             self.progress.achieved.keep_solution(timeline, step);
         }
-        (self.progress.exercise_done, self.moves_of_solution) = (true, None);
+        (self.progress.task_done, self.moves_of_solution) = (true, None);
     }
 
     /// Before an intervention: once an open task is solved, further ones are a what-if.
     pub(super) fn note_solved_task(&mut self, timeline: &Timeline, playing: bool) {
         let story = Story::new(self, timeline, playing);
-        let is_solved =
-            self.progress.exercise_done && story.is_in_open_task() && !story.is_followed();
+        let is_solved = self.progress.task_done && story.is_in_open_task() && !story.is_followed();
         let moves = self.moves_of_solution.unwrap_or(timeline.undoable_moments().len());
         self.moves_of_solution = is_solved.then_some(moves);
     }
@@ -179,7 +178,7 @@ impl StoryReader {
 
     /// Lets the task count as not done.
     pub(super) fn reopen_task(&mut self) {
-        self.progress.exercise_done = false;
+        self.progress.task_done = false;
     }
 
     /// Sets whether the interventions are those of the author's solution.

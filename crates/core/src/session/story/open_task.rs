@@ -58,7 +58,7 @@ pub fn slide(session: &mut Session, value: u64) -> Result<(), Error> {
     changed.tell_story();
     changed.reader.progress.skip_until(changed.timeline.now());
     changed.apply(Command::Intervene(Input::Timers { on: true }))?;
-    if changed.story().sets_exercise() {
+    if changed.story().sets_task() {
         changed.play(false);
     }
     let mut before = session.give_way_to(changed);
@@ -175,7 +175,7 @@ impl<'a> Story<'a> {
         let has_one = |plan: &Plan| {
             !plan.solutions.is_empty() || plan.slider.iter().any(|it| !it.solutions.is_empty())
         };
-        !self.reader.progress.exercise_done && self.plan_of_task().is_some_and(has_one)
+        !self.reader.progress.task_done && self.plan_of_task().is_some_and(has_one)
     }
 
     /// A request in a few words, if the protocol has them, and as a sentence.

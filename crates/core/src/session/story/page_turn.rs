@@ -40,8 +40,7 @@ impl StoryProgress {
     /// The rules of the clicker; `None` if the story has nothing more in that direction.
     pub(crate) fn turn_page(&self, reader: &Reader, forward: bool) -> Option<PageTurn> {
         let first = self.steps.first().filter(|_| self.is_told())?;
-        let is_last_task =
-            reader.step + 1 == self.steps.len() && self.exercise(reader.step).is_some();
+        let is_last_task = reader.step + 1 == self.steps.len() && self.task(reader.step).is_some();
         let command = match (reader.phase, forward) {
             (StoryPhase::Ended | StoryPhase::Left(false), true) => return None,
             // The task of the last step is done on a branch.

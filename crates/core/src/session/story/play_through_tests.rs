@@ -22,7 +22,7 @@ fn last_question(story: Option<StoryView>) -> QuestionView {
 }
 
 #[test]
-fn a_question_is_shown_then_the_run_answers_it_and_goes_on_after_the_exercise() {
+fn a_question_is_shown_then_the_run_answers_it_and_goes_on_after_the_task() {
     let mut session = open(STORY);
     session.play_through().expect("it can play");
     play_until(&mut session, |session| session.story().waits_for_answer());
@@ -56,7 +56,7 @@ fn it_plays_through_again_and_then_asks_a_reader() {
 }
 
 #[test]
-fn it_starts_at_a_question_and_at_an_exercise_and_also_without_motion() {
+fn it_starts_at_a_question_and_at_a_task_and_also_without_motion() {
     for at in [160_000, 250_000] {
         let mut session = open(STORY);
         apply(&mut session, Command::RunTo(Time(at)));

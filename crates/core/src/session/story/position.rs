@@ -25,7 +25,7 @@ impl<'a> Story<'a> {
         let (index, first) = run.inputs().iter().enumerate().find(|(_, it)| it.after.is_some())?;
         // A tour shows no branches, so its what-if lasts even while *Why?* shows an earlier event.
         let lasts = self.timeline.opened_scenario().staging.is_in_tour
-            && self.reader.progress.exercise(self.reader.progress.step_at(first.at)).is_none();
+            && self.reader.progress.task(self.reader.progress.step_at(first.at)).is_none();
         (lasts || index < run.view().inputs_done()).then_some(first.at)
     }
 
@@ -67,7 +67,7 @@ impl<'a> Story<'a> {
         }
         let question = self.reader.progress.steps[self.current_step()].question.as_ref();
         question.map(Question::decided_at) != Some(self.timeline.now())
-            && (self.playing || !self.sets_exercise())
+            && (self.playing || !self.sets_task())
     }
 
     /// How many events had happened at the last step before `now`, or when the story opened.

@@ -8,7 +8,7 @@ use crate::scenario::migrations::former_focuses;
 impl<'a> Story<'a> {
     /// The id of the picture that is shown; empty for the usual one.
     #[must_use]
-    pub fn focus(self) -> &'a str {
+    pub fn view_id(self) -> &'a str {
         self.view_of_step()
             .map_or_else(|| self.timeline.opened_scenario().view_and_subject().0, |(_, view)| view)
     }
@@ -38,6 +38,6 @@ impl<'a> Story<'a> {
         } else {
             Direction::new(scenario)
         };
-        direction.staged_by(scenario, self.focus())
+        direction.staged_by(scenario, self.view_id())
     }
 }

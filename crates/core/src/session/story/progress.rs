@@ -4,7 +4,7 @@
 use super::results::Achieved;
 use crate::Command;
 use crate::catalogue::words::{count_words, translated};
-use crate::scenario::story::exercise::Exercise;
+use crate::scenario::story::task::Task;
 use crate::scenario::story::{Question, Step};
 use faultline_kernel::Time;
 
@@ -28,7 +28,7 @@ pub(crate) struct StoryProgress {
     goes_beyond: bool,
     /// Whether a playing run stops at the next step, instead of waiting until it was read.
     stops_at_next_step: bool,
-    /// Whether the story plays without a reader: no question and no exercise stops it.
+    /// Whether the story plays without a reader: no question and no task stops it.
     plays_through: bool,
     /// Whether it does so from the next time that it begins to play.
     will_play_through: bool,
@@ -36,8 +36,8 @@ pub(crate) struct StoryProgress {
     reading_ms: f64,
     /// For how long the run has played towards the next step, in milliseconds.
     playing_ms: f64,
-    /// Whether the goal of the exercise was reached since the reader last left the story.
-    pub(crate) exercise_done: bool,
+    /// Whether the goal of the task was reached since the reader last left the story.
+    pub(crate) task_done: bool,
     /// What stays when the reader goes back, or reads the story anew.
     pub(crate) achieved: Achieved,
 }
@@ -69,7 +69,7 @@ impl StoryProgress {
             will_play_through: false,
             reading_ms: 0.0,
             playing_ms: 0.0,
-            exercise_done: false,
+            task_done: false,
         }
     }
 
@@ -98,9 +98,9 @@ impl StoryProgress {
         self.steps.partition_point(|step| step.at_us < now).checked_sub(1)
     }
 
-    /// The exercise of a step, if the story is told.
-    pub(crate) fn exercise(&self, step: usize) -> Option<&Exercise> {
-        self.steps.get(step).filter(|_| self.told)?.exercise.as_ref()
+    /// The task of a step, if the story is told.
+    pub(crate) fn task(&self, step: usize) -> Option<&Task> {
+        self.steps.get(step).filter(|_| self.told)?.task.as_ref()
     }
 
     /// The moment of the last step, or at which its question is answered; `None` after the reader
@@ -166,7 +166,7 @@ impl StoryProgress {
         }
     }
 
-    /// Sets whether the next [`Self::play`] goes through questions and exercises.
+    /// Sets whether the next [`Self::play`] goes through questions and tasks.
     pub(crate) fn play_through_next(&mut self, through: bool) {
         self.will_play_through = through;
     }
@@ -232,7 +232,7 @@ impl StoryProgress {
             return true;
         }
         let asks = self.next_question(now) == Some(now);
-        !(self.stops_at_next_step || step.exercise.is_some() || asks)
+        !(self.stops_at_next_step || step.task.is_some() || asks)
     }
 
     /// Whether a step is being read at `now`, while `elapsed_ms` pass. So long its question can be

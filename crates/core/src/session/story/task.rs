@@ -1,4 +1,4 @@
-//! The exercise that the reader works on: which one it is, and whether it is done.
+//! The task that the reader works on: which one it is, and whether it is done.
 //!
 //! An intervention stops the run, so the pace of the reader's clicks does not matter. While the run
 //! plays, the goal is checked after every step in which it can come true, at any tempo.
@@ -8,7 +8,7 @@ use super::open_task::Slider;
 use crate::catalogue::words::{plain, say};
 use crate::run::input_sentences::input_text;
 use crate::scenario::TIME_MAX;
-use crate::scenario::story::exercise::Exercise;
+use crate::scenario::story::task::Task;
 use crate::session::goals::wait_left;
 use crate::session::goals::{goal_lacks, surplus_in_role};
 use crate::sources::script::feedback::Feedback;
@@ -17,10 +17,10 @@ use faultline_script::Verdict;
 use faultline_sim::{Condition, Input};
 
 /// For how long a run is watched after the last intervention, beyond the times that the goal names,
-/// unless the exercise has its own limit.
+/// unless the task has its own limit.
 const WATCHED: Span = Span::millis(3_000);
 
-/// The exercise that the reader works on.
+/// The task that the reader works on.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct TaskView {
     /// The index of the step that sets it. It is a later one than the current step if the reader
@@ -70,7 +70,7 @@ impl TaskView {
     }
 }
 
-/// How an exercise stands.
+/// How a task stands.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum TaskState {
     /// The reader has not intervened.
@@ -86,9 +86,9 @@ pub enum TaskState {
 }
 
 #[derive(Clone, Copy)]
-struct Task<'a> {
+struct CurrentTask<'a> {
     step: usize,
-    exercise: &'a Exercise,
+    definition: &'a Task,
 }
 
 /// What the reader has done for a task.
@@ -110,19 +110,19 @@ impl Attempt {
 }
 
 impl<'a> Story<'a> {
-    /// The exercise that the reader works on, if there is one.
+    /// The task that the reader works on, if there is one.
     #[must_use]
     pub fn task(self) -> Option<TaskView> {
         let task = self.current_task()?;
-        let (max, attempt) = (task.exercise.interventions_max, self.attempt(task));
+        let (max, attempt) = (task.definition.interventions_max, self.attempt(task));
         let made = attempt.as_ref().map_or(0, |attempt| attempt.interventions);
         let interventions_left = max.map(|max| (max as usize).saturating_sub(made));
         let shown = |text: &str| crate::words::translated(text).to_owned();
         let deadline = attempt.as_ref().filter(|it| it.counts()).map(|it| it.deadline);
         let (state, explanation) = match attempt {
             None => (TaskState::Open, String::new()),
-            Some(_) if self.reader.progress.exercise_done => {
-                (TaskState::Done, shown(&task.exercise.shows))
+            Some(_) if self.reader.progress.task_done => {
+                (TaskState::Done, shown(&task.definition.shows))
             }
             Some(Attempt { forbidden: Some(input), .. }) => {
                 (TaskState::Failed, self.refusal(input))
@@ -153,16 +153,16 @@ impl<'a> Story<'a> {
         let solution = || Some(self.feedback(deadline?)?.as_solution);
         Some(TaskView {
             step: task.step,
-            text: shown(&task.exercise.text),
+            text: shown(&task.definition.text),
             interventions_left,
-            using: task.exercise.using.clone(),
-            start: task.exercise.start_us,
+            using: task.definition.using.clone(),
+            start: task.definition.start_us,
             state,
             explanation,
             general_explanation,
             is_halfway,
             may_go_on: state == TaskState::NotYet && self.has_stages(),
-            hint: if needs_hint { shown(&task.exercise.hint) } else { String::new() },
+            hint: if needs_hint { shown(&task.definition.hint) } else { String::new() },
             is_in_script: self.timeline.opened_scenario().has_open_task(task.step),
             has_solution: self.can_show_solution(),
             shown_moves: self.reader.shows_solution.then(|| solution().unwrap_or_default()),
@@ -170,49 +170,52 @@ impl<'a> Story<'a> {
         })
     }
 
-    /// Whether the reader works on an exercise that is not done.
+    /// Whether the reader works on a task that is not done.
     #[must_use]
-    pub fn sets_exercise(self) -> bool {
-        self.current_task().is_some() && !self.reader.progress.exercise_done
+    pub fn sets_task(self) -> bool {
+        self.current_task().is_some() && !self.reader.progress.task_done
     }
 
-    /// The index of the step whose exercise the reader works on.
+    /// The index of the step whose task the reader works on.
     pub(super) fn step_of_task(self) -> Option<usize> {
         self.current_task().map(|task| task.step)
     }
 
-    /// The exercise of the step at which the reader is, or at which the reader left the story. Or
+    /// The task of the step at which the reader is, or at which the reader left the story. Or
     /// that of a later step which was reached, and which starts before that moment.
-    fn current_task(self) -> Option<Task<'a>> {
+    fn current_task(self) -> Option<CurrentTask<'a>> {
         let (current, now) = (self.current_step(), self.left_at().unwrap_or(self.timeline.now()));
         let reached = self.timeline.branch_runs()[0].end().time;
         (current..self.reader.progress.steps.len()).find_map(|step| {
-            let exercise = self.reader.progress.exercise(step)?;
-            let has_gone_back = exercise.start_us.is_some_and(|start| start <= now)
+            let definition = self.reader.progress.task(step)?;
+            let has_gone_back = definition.start_us.is_some_and(|start| start <= now)
                 && self.reader.progress.steps[step].at_us <= reached
                 && !self.plays_through();
-            (step == current || has_gone_back).then_some(Task { step, exercise })
+            (step == current || has_gone_back).then_some(CurrentTask { step, definition })
         })
     }
 
-    fn attempt(self, Task { step, exercise }: Task<'_>) -> Option<Attempt> {
+    fn attempt(self, CurrentTask { step, definition }: CurrentTask<'_>) -> Option<Attempt> {
         let run = &self.timeline.branch_run().play.run;
         let moves = self.readers_moves();
         let mut own = moves.iter().map(|index| (*index as u32, &run.inputs()[*index]));
         let (last, interventions) = (own.clone().map(|(_, it)| it.at).max()?, moves.len());
         let span = |time: Time| time.since(Time::ZERO);
-        let settled = last + span(exercise.goal.settle_us.unwrap_or_default());
-        let usual = settled + span(exercise.goal.waiting_us.unwrap_or_default()) + WATCHED;
+        let settled = last + span(definition.goal.settle_us.unwrap_or_default());
+        let usual = settled + span(definition.goal.waiting_us.unwrap_or_default()) + WATCHED;
         let has_slider = self.plan_of_task().is_some_and(|plan| plan.slider.is_some());
         let allows = |input: &Input<_>| {
-            if has_slider { input.switches_timers() } else { exercise.allows(input) }
+            if has_slider { input.switches_timers() } else { definition.allows(input) }
         };
-        let deadline = exercise.within_us.map_or(usual, |within| settled.max(last + span(within)));
+        let deadline =
+            definition.within_us.map_or(usual, |within| settled.max(last + span(within)));
         let verdict = self.verdict(step, last);
         Some(Attempt {
             interventions,
             forbidden: own.find(|(_, it)| !allows(&it.input)).map(|(number, _)| number),
-            is_too_long: exercise.interventions_max.is_some_and(|max| interventions > max as usize),
+            is_too_long: definition
+                .interventions_max
+                .is_some_and(|max| interventions > max as usize),
             settled,
             deadline: deadline.max(verdict.and_then(Verdict::reached_at).unwrap_or_default()),
             verdict,
@@ -225,7 +228,7 @@ impl<'a> Story<'a> {
     }
 
     /// What the goal lacks at this moment, in sentences.
-    fn lacks(self, task: Task<'_>) -> Vec<String> {
+    fn lacks(self, task: CurrentTask<'_>) -> Vec<String> {
         match self.attempt(task).and_then(|it| it.verdict) {
             Some(Verdict::Reached(time)) if time <= self.timeline.now() => Vec::new(),
             Some(Verdict::Unchecked) => vec![plain("task-unchecked")],
@@ -235,25 +238,26 @@ impl<'a> Story<'a> {
     }
 
     /// What the goal of a scenario file lacks, which has no script to check it.
-    fn lacks_in_file(self, Task { exercise, .. }: Task<'_>) -> Vec<String> {
-        let mut lacks = goal_lacks(self.timeline, &exercise.goal);
-        if let Some((role, max)) = exercise.goal.role.as_ref().zip(exercise.goal.nodes_max) {
+    fn lacks_in_file(self, CurrentTask { definition, .. }: CurrentTask<'_>) -> Vec<String> {
+        let mut lacks = goal_lacks(self.timeline, &definition.goal);
+        if let Some((role, max)) = definition.goal.role.as_ref().zip(definition.goal.nodes_max) {
             lacks.extend(surplus_in_role(self.timeline, role, max));
         }
         let world = self.timeline.branch_run().play.run.view();
         let is_down = |node: &NodeId| world.condition(*node) == Condition::Down;
         let down = world.members().iter().map(|member| member.id).filter(is_down).count();
-        if let Some(wanted) = exercise.goal.down.filter(|wanted| *wanted != down) {
+        if let Some(wanted) = definition.goal.down.filter(|wanted| *wanted != down) {
             lacks.push(plain(if down < wanted { "task-few-down" } else { "task-many-down" }));
         }
-        for node in exercise.goal.up.iter().filter(|node| world.condition(**node) != Condition::Up)
+        for node in
+            definition.goal.up.iter().filter(|node| world.condition(**node) != Condition::Up)
         {
             lacks.push(say("task-not-up", &[("node", self.timeline.names().node(*node))]));
         }
         lacks
     }
 
-    /// Whether the exercise of this step is done at this very moment.
+    /// Whether the task of this step is done at this very moment.
     ///
     /// # Errors
     /// Why it is not, in a sentence.
@@ -274,7 +278,7 @@ impl<'a> Story<'a> {
         }
     }
 
-    fn reason(self, task: Task<'_>) -> String {
+    fn reason(self, task: CurrentTask<'_>) -> String {
         self.lacks(task).join(" ")
     }
 
@@ -287,7 +291,7 @@ impl<'a> Story<'a> {
 
     /// The step whose task is solved at this moment, unless that has been noted.
     pub(in crate::session) fn newly_solved_task(self) -> Option<usize> {
-        if self.reader.progress.exercise_done || self.reader.is_replayed {
+        if self.reader.progress.task_done || self.reader.is_replayed {
             return None;
         }
         let task = self.current_task()?;
@@ -297,7 +301,7 @@ impl<'a> Story<'a> {
 
     /// While a run is watched: the next time at which the goal can be reached, and the deadline.
     pub(in crate::session) fn next_check(self) -> Option<(Time, Time)> {
-        let task = self.current_task().filter(|_| !self.reader.progress.exercise_done)?;
+        let task = self.current_task().filter(|_| !self.reader.progress.task_done)?;
         let Attempt { settled, deadline, verdict, .. } =
             self.attempt(task).filter(Attempt::counts)?;
         let now = self.timeline.now();
@@ -311,7 +315,7 @@ impl<'a> Story<'a> {
                 deadline,
             ));
         }
-        let wait_left = wait_left(self.timeline, &task.exercise.goal);
+        let wait_left = wait_left(self.timeline, &task.definition.goal);
         let earliest = Some(settled.max(now + wait_left)).filter(|time| *time > now);
         let check = earliest.or_else(|| self.timeline.next_event_at()).unwrap_or(TIME_MAX).max(now);
         Some((if now < deadline { check.min(deadline) } else { check }, deadline))

@@ -1,4 +1,4 @@
-//! A story of Raft that stops, asks and sets an exercise.
+//! A story of Raft that stops, asks and sets a task.
 
 use crate::{Command, Input, Scenario, Session, StoryPhase, TaskState, describe, saved};
 use faultline_kernel::{NodeId, Time};
@@ -113,12 +113,12 @@ fn an_intervention_leaves_the_story_and_there_is_a_way_back() {
 }
 
 #[test]
-fn an_exercise_is_done_when_the_run_says_so_and_a_link_proves_it() {
+fn a_task_is_done_when_the_run_says_so_and_a_link_proves_it() {
     let mut session = open(STORY);
     apply(&mut session, Command::RunTo(Time(250_000)));
     let done = |session: &Session| {
-        let exercise = session.story().view().and_then(|mut story| story.steps.pop()?.exercise);
-        exercise.expect("it is the last step").done
+        let task = session.story().view().and_then(|mut story| story.steps.pop()?.task);
+        task.expect("it is the last step").done
     };
     assert!(!done(&session));
     let crash = |node| Input::Crash { node: NodeId(node) };
@@ -131,8 +131,8 @@ fn an_exercise_is_done_when_the_run_says_so_and_a_link_proves_it() {
     assert!(done(&link), "the link shows it");
 }
 
-/// The story at its exercise, which has these rules too.
-fn at_exercise(rules: &str) -> Session {
+/// The story at its task, which has these rules too.
+fn at_task(rules: &str) -> Session {
     let limit = r#""interventions_max":4"#;
     let mut session = open(&STORY.replace(limit, &[limit, ",", rules].concat()));
     apply(&mut session, Command::RunTo(Time(250_000)));
@@ -147,7 +147,7 @@ fn state(session: &Session) -> Option<TaskState> {
 fn a_task_is_watched_until_it_is_decided_with_and_without_motion() {
     let ticks: [fn(&mut Session); 2] = [|it| _ = it.tick(16.0), |it| it.tick_in_steps(900.0)];
     for tick in ticks {
-        let mut session = at_exercise(r#""within_us":150000,"hint":"More.","shows":"Three.""#);
+        let mut session = at_task(r#""within_us":150000,"hint":"More.","shows":"Three.""#);
         let mut attempt = |inputs: Vec<Input>| {
             apply(&mut session, Command::Play);
             apply(&mut session, Command::InterveneAll(inputs));
@@ -172,7 +172,7 @@ fn a_task_is_watched_until_it_is_decided_with_and_without_motion() {
 
 #[test]
 fn a_task_stays_when_the_reader_goes_back_as_far_as_it_starts() {
-    let mut session = at_exercise(r#""start_us":190000,"using":["crash"]"#);
+    let mut session = at_task(r#""start_us":190000,"using":["crash"]"#);
     apply(&mut session, Command::SeekTime(Time(189_000)));
     assert_eq!(state(&session), None);
     apply(&mut session, Command::SeekTime(Time(190_000)));

@@ -47,8 +47,8 @@ pub struct StepView {
     pub text: String,
     /// Its question.
     pub question: Option<QuestionView>,
-    /// Its exercise.
-    pub exercise: Option<ExerciseView>,
+    /// Its task.
+    pub task: Option<TaskSummary>,
 }
 
 /// A question.
@@ -68,9 +68,9 @@ pub struct QuestionView {
     pub outcome: Option<(usize, String)>,
 }
 
-/// An exercise.
+/// A task.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct ExerciseView {
+pub struct TaskSummary {
     /// What to do.
     pub text: String,
     /// How many interventions are left, if there is a limit.
@@ -92,12 +92,12 @@ impl StoryProgress {
         let step_view = |(place, step): (usize, &Step)| StepView {
             text: translated(&step.text).to_owned(),
             question: step.question.as_ref().map(|it| self.question_view(place, it)),
-            exercise: step.exercise.as_ref().map(|exercise| ExerciseView {
-                text: translated(&exercise.text).to_owned(),
-                interventions_left: exercise
+            task: step.task.as_ref().map(|task| TaskSummary {
+                text: translated(&task.text).to_owned(),
+                interventions_left: task
                     .interventions_max
                     .map(|max| (max as usize).saturating_sub(interventions)),
-                done: self.exercise_done,
+                done: self.task_done,
             }),
         };
         StoryView {

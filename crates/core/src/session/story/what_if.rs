@@ -26,7 +26,7 @@ impl Story<'_> {
     /// In a what-if after a solved task: how many entries of the undo stack came before it.
     pub(in crate::session) fn moves_of_solved_task(self) -> Option<usize> {
         let moves = self.reader.moves_of_solution?;
-        let is_shown = self.reader.progress.exercise_done && self.is_told() && !self.is_followed();
+        let is_shown = self.reader.progress.task_done && self.is_told() && !self.is_followed();
         (is_shown && moves < self.timeline.undoable_moments().len()).then_some(moves)
     }
 

@@ -87,7 +87,7 @@ pub(super) fn explain(attempt: &FailedAttempt<'_>) -> Option<Feedback> {
         Some(_) => String::new(),
         None => attempt.moves_text(&review, Mood::Instruction),
     };
-    let texts = &scenario.steps.last()?.exercise.as_ref()?.mistakes;
+    let texts = &scenario.steps.last()?.task.as_ref()?.mistakes;
     let mistake = review.mistake.and_then(|index| texts.get(index));
     let authored = mistake.map(|text| [&moves, " ", words::translated(text)].concat());
     let facts = review.causes.iter().chain(review.shortfall.iter().take(FACTS_MAX));

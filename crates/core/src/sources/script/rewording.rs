@@ -68,7 +68,7 @@ fn texts_at<'a>(scenario: &'a mut Scenario, keyword: &str, at: Time) -> Vec<&'a 
         ">" => Some(&mut step.text),
         "ask" => Some(&mut step.question.as_mut()?.text),
         "because" => Some(&mut step.question.as_mut()?.because),
-        "task" => Some(&mut step.exercise.as_mut()?.text),
+        "task" => Some(&mut step.task.as_mut()?.text),
         _ => None,
     });
     texts.collect()

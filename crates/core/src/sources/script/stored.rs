@@ -84,15 +84,15 @@ pub(super) fn verdict(scenario: &Scenario, step: usize, last: Time) -> Option<Ve
     let (text, is_open) = (scenario.script()?, scenario.has_open_task(step));
     let keys = |story: &Scenario| {
         let goals =
-            Vec::from_iter(story.steps.iter().map(|it| Some(it.exercise.as_ref()?.goal.bare())));
-        let exercise = story.steps.get(step).and_then(|step| step.exercise.as_ref());
-        (goals, exercise.map(|it| (it.goal.nodes_max, it.goal.down, it.goal.up.clone())))
+            Vec::from_iter(story.steps.iter().map(|it| Some(it.task.as_ref()?.goal.bare())));
+        let task = story.steps.get(step).and_then(|step| step.task.as_ref());
+        (goals, task.map(|it| (it.goal.nodes_max, it.goal.down, it.goal.up.clone())))
     };
     if !is_open && keys(&play(text).ok()?) != keys(scenario) {
         return None;
     }
     let watch = Watch {
-        later_tasks: scenario.steps[step + 1..].iter().filter(|it| it.exercise.is_some()).count(),
+        later_tasks: scenario.steps[step + 1..].iter().filter(|it| it.task.is_some()).count(),
         set_at: scenario.steps[step].at_us,
         from: last + GESTURE,
     };
@@ -113,7 +113,7 @@ fn with_setting(text: &str, knob: &str, value: u64) -> Result<Scenario, Error> {
 #[must_use]
 pub fn has_graded_task(scenario: &Scenario, step: usize) -> bool {
     let has_slider = |(player, text): (&Player, &str)| (player.plan)(text).slider.is_some();
-    scenario.steps.get(step).is_some_and(|step| step.exercise.is_some())
+    scenario.steps.get(step).is_some_and(|step| step.task.is_some())
         && !(scenario.has_open_task(step)
             && player().ok().zip(scenario.script()).is_some_and(has_slider))
 }

@@ -51,7 +51,7 @@ impl ItemRows<'_> {
                 questions.push(self.question(key, in_key, questions.len(), question));
             }
             for step in &key.task_steps {
-                let Some(task) = &key.story.steps[*step].exercise else { continue };
+                let Some(task) = &key.story.steps[*step].task else { continue };
                 let text = markup::plain(&task.text);
                 tasks.push(self.task("task", tasks.len(), &text, Some((story, *step))));
             }

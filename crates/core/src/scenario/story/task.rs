@@ -1,4 +1,4 @@
-//! Exercises: the reader brings something about, and the simulator says whether it is done.
+//! Tasks: the reader brings something about, and the simulator says whether it is done.
 
 use crate::Error;
 use crate::base::unknown_names::nearest_first;
@@ -8,8 +8,8 @@ use serde::{Deserialize, Serialize};
 
 /// Something that the reader is asked to bring about.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Exercise {
+#[serde(rename = "Exercise", deny_unknown_fields)]
+pub struct Task {
     /// What to do.
     pub text: String,
     /// How many interventions it may take.
@@ -82,7 +82,7 @@ impl Goal {
     }
 }
 
-impl Exercise {
+impl Task {
     /// Checks that there is everything it names.
     pub(crate) fn check(&self, about: &ProtocolInfo) -> Result<(), Error> {
         let check_name = |key: &str, what, name: &Option<String>, known: Vec<&str>| match name {
