@@ -69,7 +69,7 @@ fn tour_chunks(list: &Path) -> String {
     let ids = text.lines().filter_map(|line| line.strip_prefix("id")?.split(['"', '\'']).nth(1));
     let entry = |id: &str| {
         let chunk = format!("tour_{}", id.replace('-', "_"));
-        format!("({id:?}, {chunk}, faultline_lab::tour::each::{})", chunk.to_uppercase())
+        format!("({id:?}, {chunk}, faultline_teaching::tour::each::{})", chunk.to_uppercase())
     };
     format!("tour_chunks!({});", Vec::from_iter(ids.map(entry)).join("\n"))
 }

@@ -6,7 +6,7 @@ import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { launch, serveFolders } from "../page/harness.mjs";
 
-const GOLDEN = new URL("../../crates/engine/tests/cases.golden", import.meta.url);
+const GOLDEN = new URL("../../crates/programs/engine/tests/cases.golden", import.meta.url);
 
 test("every case of the engine has the native effects and fuel in Chromium", async (t) => {
   const here = new URL(".", import.meta.url).pathname;

@@ -2,9 +2,9 @@
 //! class into the folder, and times `PROGRAM grade` on two cores. It prints one JSON object, and
 //! fails if a receipt lacks full marks or grading takes a second or more for each.
 
-use faultline_lab::code::Exercise;
-use faultline_lab::course::{Course, Item, Mode, Progress, Receipt, StudentId};
-use faultline_lab::problem::kinds;
+use faultline_guests::code::Exercise;
+use faultline_teaching::course::{Course, Item, Mode, Progress, Receipt, StudentId};
+use faultline_teaching::problem::kinds;
 use serde_json::{Value, json};
 use std::path::Path;
 use std::process::Command;

@@ -1,6 +1,7 @@
 //! What the targets share.
 
-use faultline_lab::{Command, Error, Scenario, Session, describe};
+use faultline_session::{Command, Session, describe};
+use faultline_scenario::{Error, Scenario};
 
 /// How many events of what was accepted are played.
 const EVENTS: u32 = 100;

@@ -193,7 +193,7 @@ function flaws(graph) {
 /** The concepts with the most neighbours on each side, with the longest titles, and the fewest. */
 const HARDEST =
   ["consensus", "replication", "eventual-consistency", "state-machine", "fast-paxos"];
-const FILES = (await readdir(new URL("../../crates/concepts/texts/", import.meta.url)))
+const FILES = (await readdir(new URL("../../crates/teaching/concepts/texts/", import.meta.url)))
   .filter((name) => name.endsWith(".toml"));
 
 for (const language of ["es", ...atNight("en", "zh")]) {

@@ -234,11 +234,11 @@ function unreadableWords(svg) {
 test("still figures are readable on a phone, and a story takes their place", async (t) => {
   const viewport = { width: 390, height: 844 };
   const { page, pageErrors, user } = await open(t, "map", { viewport });
-  const files = await readdir(new URL("../../crates/concepts/figures/", import.meta.url));
+  const files = await readdir(new URL("../../crates/teaching/concepts/figures/", import.meta.url));
   const ids = files.filter((name) => name.endsWith(".svg")).map((name) => name.slice(0, -4));
   const sample = ids.filter((_, index) => NIGHTLY || index % 10 === 0);
   for (const id of [...sample, "operating-systems", "transparency"]) {
-    const file = new URL(`../../crates/concepts/texts/${id}.toml`, import.meta.url);
+    const file = new URL(`../../crates/teaching/concepts/texts/${id}.toml`, import.meta.url);
     const text = await readFile(file, "utf8");
     const [, title] = /^title = "(.*)"/m.exec(text);
     await page.goto(page.url().replace(/#.*/, `#c=${id}&run`));

@@ -16,7 +16,7 @@ const STATUS = "cmi.core.lesson_status";
 const RECORD = "cmi.suspend_data";
 const LOCATION = "cmi.core.lesson_location";
 const SCORE = "cmi.core.score.raw";
-const SOURCES = new URL("../../crates/teaching/src/course/scorm/", import.meta.url);
+const SOURCES = new URL("../../crates/teaching/teaching/src/course/scorm/", import.meta.url);
 /** It loads when its button is pressed, and its other button earns one of two points. */
 const COURSE = `<!doctype html><button id="load">Load</button><button id="earn" hidden>Earn</button>
 <script>

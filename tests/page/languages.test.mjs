@@ -95,7 +95,7 @@ test("a tour loads only its own translations, and a copy of a caption finds its 
   assert.ok(bytes > 0 && bytes < 120_000, `${bytes} bytes: ${[...parts]}`);
   assert.equal(await page.locator("body [lang=en]").count(), 0);
 
-  const tours = new URL("../../crates/languages/texts/es/tours.po", import.meta.url);
+  const tours = new URL("../../crates/teaching/languages/texts/es/tours.po", import.meta.url);
   const [, english, spanish] =
     /"paxos\/.*\nmsgid "([\w ,.]{60,})"\nmsgstr "(.*)"/.exec(readFileSync(tours, "utf8"));
   await page.goto(`${site.url}?lang=es#script=${encodeURIComponent(`raft 3\n> ${english}`)}`);

@@ -14,7 +14,7 @@ const open = async (t, options) =>
 
 /** The tables of widths in the layout's source: a number for each character from the space on. */
 async function assumedWidths() {
-  const file = new URL("../../crates/picture/src/base/font.rs", import.meta.url);
+  const file = new URL("../../crates/drawing/picture/src/base/font.rs", import.meta.url);
   const source = await readFile(file, "utf8");
   const tables = source.matchAll(/(REGULAR|BOLD): \[u16; 95\] = \[([^\]]+)/g);
   return Object.fromEntries([...tables].map(([, name, list]) =>

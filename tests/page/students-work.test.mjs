@@ -14,7 +14,7 @@ import { browser } from "./shared-browser.mjs";
 /** @typedef {Page | import("playwright-core").Frame} Scope */
 /** @typedef {import("node:test").TestContext} TestContext */
 
-const LAUNCHER = new URL("../../crates/teaching/src/course/scorm/", import.meta.url);
+const LAUNCHER = new URL("../../crates/teaching/teaching/src/course/scorm/", import.meta.url);
 const ITEMS = [{ scenario: OWN_STORY }, { exercise: "echo" }, { problem: "paxos-value" }];
 const PRACTICE = courseFragment({ title: "Practice", items: ITEMS.slice(0, 2) });
 const GRADED = courseFragment({ title: "Graded", mode: "graded", items: ITEMS });

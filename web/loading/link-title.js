@@ -5,7 +5,7 @@
 
 /** `web/pack/link-names.mjs` fills this in. @type {Record<string, string>} */
 const systems = JSON.parse("{}");
-/** `READ_CHARS_MAX` of `core/src/sources/link.rs`. */
+/** `READ_CHARS_MAX` of `lab/scenario/src/sources/link.rs`. */
 const LINK_CHARS_MAX = 64 << 10;
 const TITLE_CHARS_MAX = 200;
 

@@ -18,7 +18,7 @@ const options = new URLSearchParams(location.search);
 const [isFigure, isEmbedded] =
   ["figure", "embed"].map((name) => /^(1|true|yes)$/.test(options.get(name) ?? ""));
 
-/** The id of a script's protocol, read as `crates/script` reads it. @param {string} script */
+/** The id of a script's protocol, read as `crates/lab/script` reads it. @param {string} script */
 function protocolOf(script) {
   const lines = script.toLowerCase().split(script.includes("\n") ? "\n" : ";");
   /** @type {string[]} */

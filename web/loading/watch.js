@@ -4,7 +4,7 @@
 /// <reference path="loader.d.ts" />
 
 /**
- * What `crates/xtask/src/serve/quick_page.rs` writes into `build.json`.
+ * What `crates/tools/xtask/src/serve/quick_page.rs` writes into `build.json`.
  * @typedef {object} BuildStatus
  * @property {string} version changes when the page has to be reloaded
  * @property {string} sheet the name of the style sheet

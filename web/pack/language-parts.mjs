@@ -98,7 +98,7 @@ function mayBeQuoted(origin, firstProtocol) {
 }
 
 /**
- * What the build script of `crates/languages` has written. Cargo keeps the folders of earlier
+ * What the build script of `crates/teaching/languages` has written. Cargo keeps the folders of earlier
  * builds, so this takes the one whose packs are in the page.
  * @type {(page: PlainPage, builds: string) => string}
  */

@@ -4,7 +4,7 @@
 import { EDITOR } from "./editor.mjs";
 import { allowing, asClassic, gzip, joined, replaced, source } from "./tools.mjs";
 
-/** What the file opens. `crates/core/src/export/single_file.rs` fills it. */
+/** What the file opens. `crates/lab/export/src/export/single_file.rs` fills it. */
 const SLOT = '<script id="faultline-opens" type="application/json">{}</script>';
 
 /** Seen after a while if the script at the end does not run, as in a file that was cut off. */

@@ -6,13 +6,12 @@ use crate::file_kind::{self, Kind};
 use crate::option_values::{number, text, time};
 use crate::out::{CliError, ExitStatus, Out, print_to_stderr, unexpected};
 use crate::scenario_source;
-use faultline_lab::ask::{
-    Answer, Column, Inquiry, Place, Question, Reading, Row, Situation, Verdict,
+use faultline_ask::{Answer, Column, Inquiry, Place, Question, Reading, Row, Situation, Verdict};
+use faultline_kernel::{NodeId, Time};
+use faultline_scenario::{
+    Scenario, decode_text, find_name, is_same_name, link, nearest_first, protocols, script,
 };
-use faultline_lab::{
-    HeadlessRun, NodeId, Scenario, Time, decode_text, link, nearest_first, protocols, script,
-};
-use faultline_lab::{find_name, is_same_name};
+use faultline_session::HeadlessRun;
 use lexopt::{Arg, Parser, ValueExt};
 use serde_json::{Value, json};
 

@@ -1,9 +1,9 @@
 //! `faultline ask PROTOCOL change`.
 
 use crate::out::{CliError, ExitStatus, Out};
-use faultline_lab::ask::changes::{self, Change, Finding, Inquiry};
-use faultline_lab::sources::library::with_protocol_id;
-use faultline_lab::{Scenario, link};
+use faultline_ask::changes::{self, Change, Finding, Inquiry};
+use faultline_scenario::sources::library::with_protocol_id;
+use faultline_scenario::{Scenario, link};
 use serde_json::{Value, json};
 
 /// The name of the question.

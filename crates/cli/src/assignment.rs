@@ -3,9 +3,9 @@
 use crate::course::{self, counted};
 use crate::out::{CliError, Out, print_to_stderr};
 use crate::progress::Progress;
-use faultline_lab::Scenario;
-use faultline_lab::course::{Assignment, AssignmentCheck, Course, RunOutcome};
-use faultline_lab::export_text::plain_line;
+use faultline_scenario::Scenario;
+use faultline_scenario::export_text::plain_line;
+use faultline_teaching::course::{Assignment, AssignmentCheck, Course, RunOutcome};
 
 /// The assignment that is this item of a course, or the only one that the course has.
 pub(crate) fn find(name: &str, item: Option<usize>) -> Result<Assignment, CliError> {

@@ -5,12 +5,14 @@ use crate::out::{CliError, ExitStatus, Out, print_to_stderr, unexpected};
 use crate::progress::{Count, Progress};
 use crate::scenario_source::{self, ScenarioChanges};
 use crate::{network_option, parallel, run};
-use faultline_lab::chaos::{
+use faultline_analysis::chaos::{
     ExtremeRun, Finding, promises_linearizability, random_scenario, with_clients,
 };
-use faultline_lab::{
-    BrokenProperty, Error, HeadlessRun, Scenario, Time, client_history, code, link,
-};
+use faultline_analysis::client_history;
+use faultline_guests::code;
+use faultline_kernel::Time;
+use faultline_scenario::{Error, Scenario, link};
+use faultline_session::{BrokenProperty, HeadlessRun};
 use lexopt::{Arg, Parser, ValueExt};
 use std::ops::{ControlFlow, RangeInclusive};
 

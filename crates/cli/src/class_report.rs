@@ -3,9 +3,11 @@
 use crate::course::counted;
 use crate::files::{Files, cannot_write};
 use crate::out::{CliError, Out, print_to_stderr};
-use faultline_lab::course::{Attempt, ClassReport, Gradebook, Mistake, ReportRow, StudentWork};
-use faultline_lab::export_text::{file_name, plain_line};
-use faultline_lab::{Scenario, markup};
+use faultline_scenario::export_text::{file_name, plain_line};
+use faultline_scenario::{Scenario, markup};
+use faultline_teaching::course::{
+    Attempt, ClassReport, Gradebook, Mistake, ReportRow, StudentWork,
+};
 use serde_json::json;
 use std::fs;
 use std::path::{Path, PathBuf};

@@ -5,10 +5,10 @@ use crate::file_kind::{self, Kind};
 use crate::option_values::text;
 use crate::out::{CliError, ExitStatus, Out, print_to_stderr, unexpected};
 use crate::{assignment, page, scenario_source};
-use faultline_lab::course::{
+use faultline_scenario::{Error, Scenario, link, nearest_first, script};
+use faultline_teaching::course::{
     Course, CourseFile, FileKind, Item, ItemKind, KEY_EVENTS_MAX, Mode, scorm_package,
 };
-use faultline_lab::{Error, Scenario, link, nearest_first, script};
 use lexopt::{Arg, Parser, ValueExt};
 
 const HELP: &str = "\

@@ -11,13 +11,17 @@ use crate::picture_warnings;
 use crate::progress::Progress;
 use crate::scenario_source::{self, ScenarioChanges};
 use crate::shown::Shown;
-use faultline_lab::diagram::{self, Diagram};
+use faultline_explain::retelling;
+use faultline_guests::recording;
+use faultline_kernel::Time;
 use faultline_lab::drawing::{
     PictureKind, STAGE_SIZE, Still, StoryDrawing, StoryOptions, StoryViewKind, Style, Theme,
     diagram_still,
 };
-use faultline_lab::picture::{Point, SIZE_MAX, SIZE_MIN};
-use faultline_lab::{Error, Scenario, Time, describe, recording, retelling};
+use faultline_picture::{Point, SIZE_MAX, SIZE_MIN};
+use faultline_scenario::diagram::{self, Diagram};
+use faultline_scenario::{Error, Scenario};
+use faultline_session::describe;
 use lexopt::{Arg, Parser, ValueExt};
 
 const HELP: &str = "\
@@ -330,7 +334,7 @@ fn subject(options: &Options) -> Result<(Scenario, Option<Time>), CliError> {
     changes.apply_to(&mut scenario)?;
     scenario.seed = seed.unwrap_or(scenario.seed);
     if seed.is_some() || !changes.is_empty() {
-        scenario = faultline_lab::script::replayed(&scenario)?;
+        scenario = faultline_scenario::script::replayed(&scenario)?;
     }
     scenario.check()?;
     Ok((scenario, at))

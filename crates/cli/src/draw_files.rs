@@ -4,11 +4,12 @@ use crate::file_ending::{self, Format};
 use crate::out::{CliError, ExitStatus, Out, print_to_stderr};
 use crate::progress::Progress;
 use faultline_gif::{FILM_BYTES_MAX, GifWriter};
+use faultline_kernel::Time;
 use faultline_lab::drawing::{Still, Style, Theme};
 use faultline_lab::film::{FILM_MS_MAX, Film, FilmPart, FilmProgress};
-use faultline_lab::picture::Point;
-use faultline_lab::{Scenario, Time};
+use faultline_picture::Point;
 use faultline_render::Fonts;
+use faultline_scenario::Scenario;
 
 /// The size of a film in pixels, unless another is asked for.
 const FILM_SIZE: Point = Point::new(1_120.0, 630.0);

@@ -4,9 +4,9 @@ use crate::files::Files;
 use crate::option_values::{number, text};
 use crate::out::{CliError, ExitStatus, Out, unexpected};
 use crate::{course, scenario_source};
-use faultline_lab::course::Item;
-use faultline_lab::link;
-use faultline_lab::problem::{Exam, Kind, Paper};
+use faultline_scenario::link;
+use faultline_teaching::course::Item;
+use faultline_teaching::problem::{Exam, Kind, Paper};
 use lexopt::{Arg, Parser, ValueExt};
 use std::hash::{BuildHasher, RandomState};
 

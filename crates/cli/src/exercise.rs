@@ -5,12 +5,11 @@ use crate::option_values::text;
 use crate::out::{CliError, ExitStatus, Out, unexpected};
 use crate::progress::Progress;
 use crate::{assignment, scenario_source};
-use faultline_lab::code::{
-    CheckResult, Exercise, ExerciseCheck, ExerciseText, FailedRun, PROGRAM_BYTES_MAX,
-};
-use faultline_lab::course::Assignment;
-use faultline_lab::export_text::plain_line;
-use faultline_lab::{Scenario, link};
+use faultline_code::limits::PROGRAM_BYTES_MAX;
+use faultline_guests::code::{CheckResult, Exercise, ExerciseCheck, ExerciseText, FailedRun};
+use faultline_scenario::export_text::plain_line;
+use faultline_scenario::{Scenario, link};
+use faultline_teaching::course::Assignment;
 use lexopt::{Arg, Parser, ValueExt};
 
 const HELP: &str = "\
@@ -111,7 +110,7 @@ fn check(
     out: &mut Out,
 ) -> Result<ExitStatus, CliError> {
     let program = scenario_source::read(file, PROGRAM_BYTES_MAX)?.replace("\r\n", "\n");
-    if let Some(remark) = faultline_lab::code::remark(&program) {
+    if let Some(remark) = faultline_guests::code::remark(&program) {
         crate::out::print_to_stderr(remark);
     }
     let failed = match chosen {

@@ -2,8 +2,11 @@
 //! repeats.
 
 use crate::out::{CliError, Out};
-use faultline_lab::playground::{self, Journal, JournalLine, NO_PLAYGROUND, Tone};
-use faultline_lab::{HeadlessRun, Scenario, Session, Time, describe, protocols, words};
+use faultline_explain::playground::{self, Journal, JournalLine, NO_PLAYGROUND};
+use faultline_kernel::Time;
+use faultline_kernel::playground::Tone;
+use faultline_scenario::{Scenario, protocols, words};
+use faultline_session::{HeadlessRun, Session, describe};
 use std::ops::Range;
 
 /// What has been printed of a run.

@@ -3,9 +3,10 @@
 use crate::option_values::{number, text};
 use crate::out::{CliError, ExitStatus, Out, unexpected};
 use crate::progress::Progress;
-use faultline_lab::explore::{self, Answer, Bound, Network, Outcome, Question, Rule, Search};
-use faultline_lab::sources::library::with_protocol_id;
-use faultline_lab::{Scenario, link, nearest_first, protocols};
+use faultline_analysis::explore::{self, Answer, Bound, Outcome, Question, Rule, Search};
+use faultline_kernel::questions::Network;
+use faultline_scenario::sources::library::with_protocol_id;
+use faultline_scenario::{Scenario, link, nearest_first, protocols};
 use lexopt::{Arg, Parser, ValueExt};
 use serde_json::{Value, json};
 use std::sync::{Arc, Mutex, PoisonError};

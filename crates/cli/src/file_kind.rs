@@ -3,8 +3,8 @@
 
 use crate::out::CliError;
 use crate::scenario_source::{in_file, read_up_to};
-use faultline_lab::course::FileKind as CourseFileKind;
-use faultline_lab::{ScenarioFile, decode_text, link};
+use faultline_scenario::{ScenarioFile, decode_text, link};
+use faultline_teaching::course::FileKind as CourseFileKind;
 use std::path::{Path, PathBuf};
 
 /// The files in the folder of a test that have its run, the most complete first.
@@ -46,7 +46,7 @@ impl Kind {
         Some(match (of_course, faultline_traces::describe_output(&text)) {
             (CourseFileKind::Receipt, _) => Self::Receipt,
             (CourseFileKind::Progress, _) => Self::Progress,
-            _ if faultline_lab::script::is_script(&text) => Self::Scenario,
+            _ if faultline_scenario::script::is_script(&text) => Self::Scenario,
             (_, Some(message)) => Self::Output(message),
             (CourseFileKind::Course, _) => Self::Course,
             _ if CourseFileKind::is_own(bytes) => Self::Scenario,
@@ -112,7 +112,7 @@ pub(crate) fn read<T>(
     }
     let bytes = read_up_to(name, bytes_max + 1).map_err(|error| {
         let kind = if link::is_course(name) { Kind::Course } else { Kind::Scenario };
-        let is_named = link::is_in(name) || faultline_lab::find_scenario(name).is_ok();
+        let is_named = link::is_in(name) || faultline_scenario::find_scenario(name).is_ok();
         let is_other = (is_named || kind == Kind::Course) && !wanted(kind);
         in_file(name, if is_other { kind.advice() } else { error })
     })?;

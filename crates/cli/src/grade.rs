@@ -10,7 +10,7 @@ use crate::option_values::{cores, text, threads};
 use crate::out::{CliError, ExitStatus, Out, print_to_stderr, unexpected};
 use crate::parallel;
 use crate::progress::{Count, Progress};
-use faultline_lab::course::{FileKind, Gradebook, RefusedFile, Roster};
+use faultline_teaching::course::{FileKind, Gradebook, RefusedFile, Roster};
 use lexopt::{Arg, Parser, ValueExt};
 use serde_json::json;
 use std::collections::BTreeSet;

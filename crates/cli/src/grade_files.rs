@@ -4,7 +4,7 @@ use crate::file_ending;
 use crate::file_kind::Kind;
 use crate::files::{identity, is_former};
 use crate::out::CliError;
-use faultline_lab::course::{FileKind, Receipt, is_ignored_file};
+use faultline_teaching::course::{FileKind, Receipt, is_ignored_file};
 use std::fs::{self, File};
 use std::io::{self, Read};
 use std::path::{Path, PathBuf, is_separator};

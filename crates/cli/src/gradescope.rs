@@ -2,7 +2,7 @@
 
 use crate::out::CliError;
 use crate::scenario_source::{in_file, read};
-use faultline_lab::course::{Course, StudentId, gradescope_ids};
+use faultline_teaching::course::{Course, StudentId, gradescope_ids};
 
 /// The metadata has the results of all earlier submissions, so it can be large.
 const METADATA_BYTES_MAX: usize = 64 << 20;

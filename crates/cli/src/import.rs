@@ -5,8 +5,8 @@ use crate::file_ending::{self, Format};
 use crate::file_kind::{self, Kind};
 use crate::option_values::{number, text};
 use crate::out::{CliError, ExitStatus, Out, print_to_stderr, unexpected};
-use faultline_lab::decode_text;
-use faultline_lab::recording::Validity;
+use faultline_foreign::Validity;
+use faultline_scenario::decode_text;
 use faultline_traces::{BYTES_MAX, ConsistencyModel, Imported, NEEDS_EXPRESSION, Options};
 use lexopt::{Arg, Parser, ValueExt};
 use serde_json::json;
@@ -98,7 +98,7 @@ pub(crate) fn import(name: &str, bytes: &[u8], options: &Options) -> Result<Impo
     }
     let text = decode_text(faultline_traces::without_cut_letter(bytes))?;
     // The lines of a script begin with names of nodes, as those of a log do.
-    if faultline_lab::script::is_script(&text) {
+    if faultline_scenario::script::is_script(&text) {
         return Err(Kind::Scenario.advice());
     }
     faultline_traces::import(&text, &title, options).map_err(|error| {

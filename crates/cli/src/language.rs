@@ -3,9 +3,9 @@
 use crate::files::Files;
 use crate::out::CliError;
 use crate::po_files::{Translation, flaw};
-use faultline_lab::export_text::xml_text;
-use faultline_lab::words::{self, Language};
 use faultline_languages::{Pack, shipped, tag};
+use faultline_scenario::export_text::xml_text;
+use faultline_scenario::words::{self, Language};
 use std::ffi::OsString;
 use std::fs;
 use std::hash::{DefaultHasher, Hash, Hasher};

@@ -54,7 +54,7 @@ mod sweep;
 mod test;
 mod translate;
 
-use faultline_lab::nearest_first;
+use faultline_scenario::nearest_first;
 pub use faultline_traces::history_file;
 use lexopt::{Arg, Parser};
 use out::{CliError, ExitStatus, Out};
@@ -141,12 +141,12 @@ const COMMANDS: [&str; 23] = [
 
 /// Runs the command that the arguments of the program name.
 pub fn main() -> ExitCode {
-    faultline_lab::code::set_host(faultline_engine::host);
+    faultline_code::set_host(faultline_engine::host);
     let mut out = Out::new();
     let ended = language::take_option(std::env::args_os().skip(1).collect(), &mut out.files)
         .and_then(|arguments| {
             let command = || dispatch(&mut Parser::from_args(arguments), &mut out);
-            faultline_lab::code::watch_engine(command).map_err(CliError::BadInput)?
+            faultline_code::watch_engine(command).map_err(CliError::BadInput)?
         })
         .and_then(|exit| out.end(exit));
     match ended {

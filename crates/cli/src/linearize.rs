@@ -4,8 +4,8 @@ use crate::file_kind::{self, Kind};
 use crate::history_file::{Doubt, FailedCas, HistoryFile, HistoryFormat, Interpretation};
 use crate::option_values::{number, text};
 use crate::out::{CliError, ExitStatus, Out, print_to_stderr, progress, unexpected};
-use faultline_lab::check::{CheckResult, History, Model, Verdict, check_with_progress};
-use faultline_lab::decode_text;
+use faultline_check::{CheckResult, History, Model, Verdict, check_with_progress};
+use faultline_scenario::decode_text;
 use lexopt::{Arg, Parser, ValueExt};
 use serde_json::{Value, json};
 

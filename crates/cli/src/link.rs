@@ -4,9 +4,9 @@ use crate::course::{CourseOrScenario, find_course_or_scenario};
 use crate::file_kind::{self, Kind};
 use crate::out::{CliError, ExitStatus, Out, print_to_stderr, unexpected};
 use crate::scenario_source;
-use faultline_lab::course::CourseFile;
-use faultline_lab::scenario::JSON_BYTES_MAX;
-use faultline_lab::{Scenario, decode_text, link};
+use faultline_scenario::scenario::JSON_BYTES_MAX;
+use faultline_scenario::{Scenario, decode_text, link};
+use faultline_teaching::course::CourseFile;
 use lexopt::{Arg, Parser, ValueExt};
 use std::path::Path;
 
@@ -97,8 +97,8 @@ fn link_in_file(name: &str) -> Result<String, CliError> {
 pub(crate) fn to_pretty_json(scenario: &Scenario) -> String {
     // Only `to_json` gives positions that count steps their keys.
     let pretty = match scenario.counting {
-        faultline_lab::Counting::Events => serde_json::to_string_pretty(scenario),
-        faultline_lab::Counting::Steps => {
+        faultline_sim::Counting::Events => serde_json::to_string_pretty(scenario),
+        faultline_sim::Counting::Steps => {
             serde_json::from_str::<serde_json::Value>(&scenario.to_json())
                 .and_then(|keys| serde_json::to_string_pretty(&keys))
         }

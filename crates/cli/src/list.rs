@@ -1,9 +1,10 @@
 //! `faultline list`.
 
 use crate::out::{CliError, ExitStatus, Out, unexpected};
-use faultline_lab::metrics::MetricDescription;
-use faultline_lab::sources::library::aliases;
-use faultline_lab::{KnobListing, ProtocolListing, SwarmSupport, choices, is_listed, listing};
+use faultline_lab::{KnobListing, ProtocolListing, SwarmSupport, listing};
+use faultline_scenario::base::metric_description::MetricDescription;
+use faultline_scenario::sources::library::aliases;
+use faultline_scenario::{choices, is_listed};
 use lexopt::{Arg, Parser};
 use serde::Serialize;
 use std::collections::BTreeMap;

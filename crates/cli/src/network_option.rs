@@ -2,8 +2,8 @@
 
 use crate::option_values::text;
 use crate::out::CliError;
-use faultline_lab::amounts;
-use faultline_lab::{Scenario, ScopedNetwork};
+use faultline_scenario::{Scenario, ScopedNetwork};
+use faultline_script::amounts;
 use lexopt::Parser;
 use serde_json::{Map, Value, json};
 

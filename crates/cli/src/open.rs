@@ -7,7 +7,8 @@ use crate::option_values::text;
 use crate::out::{CliError, ExitStatus, Out, print_to_stderr, unexpected};
 use crate::shown::Shown;
 use crate::{page, scenario_source, serve};
-use faultline_lab::{Scenario, link, single_file};
+use faultline_lab::single_file;
+use faultline_scenario::{Scenario, link};
 use faultline_site::{Port, Running, Server, Site};
 use lexopt::{Arg, Parser, ValueExt};
 use std::hash::{BuildHasher, RandomState};
@@ -150,7 +151,7 @@ impl Opening {
     fn of_scenario(scenario: &Scenario) -> Result<Self, CliError> {
         scenario.check()?;
         let Scenario { protocol, library_id, .. } = scenario;
-        let original = faultline_lab::find_scenario(&format!("{protocol}/{library_id}"));
+        let original = faultline_scenario::find_scenario(&format!("{protocol}/{library_id}"));
         let fragment = match original.is_ok_and(|original| original == *scenario) {
             true => link::library_link(protocol, library_id),
             false => link::encode(scenario),

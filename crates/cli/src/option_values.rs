@@ -1,9 +1,10 @@
 //! Reads the values of options.
 
 use crate::out::{CliError, print_to_stderr};
-use faultline_lab::amounts;
-use faultline_lab::scenario::TIME_MAX;
-use faultline_lab::{Error, Scenario, Time, read_knob};
+use faultline_kernel::Time;
+use faultline_scenario::scenario::TIME_MAX;
+use faultline_scenario::{Error, Scenario, read_knob};
+use faultline_script::amounts;
 use lexopt::{Parser, ValueExt};
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
@@ -66,7 +67,7 @@ pub fn time(parser: &mut Parser, option: &str) -> Result<Time, CliError> {
 
 /// A time such as `10s`, `1.5s`, `250ms` or `300us`.
 pub(crate) fn duration(text: &str) -> Option<Time> {
-    faultline_lab::read_span(text).map(|span| Time(span.0))
+    faultline_scenario::read_span(text).map(|span| Time(span.0))
 }
 
 /// The value of an option, as a range of seeds that includes both ends, or as a single seed.

@@ -1,7 +1,7 @@
 //! How a command reports: text, an exit code, or the reason why it stopped early.
 
 use crate::files::Files;
-use faultline_lab::nearest_first;
+use faultline_scenario::nearest_first;
 use lexopt::Arg;
 use std::borrow::Cow;
 use std::io::{self, BufWriter, ErrorKind, IsTerminal, Stdout, Write};
@@ -62,8 +62,8 @@ impl From<lexopt::Error> for CliError {
     }
 }
 
-impl From<faultline_lab::Error> for CliError {
-    fn from(error: faultline_lab::Error) -> Self {
+impl From<faultline_scenario::Error> for CliError {
+    fn from(error: faultline_scenario::Error) -> Self {
         Self::BadInput(error.to_string())
     }
 }

@@ -1,6 +1,6 @@
 //! Spreads work over the cores, with the result that one core would give.
 
-use faultline_lab::code::{note_engine_failure, watch_engine};
+use faultline_code::{note_engine_failure, watch_engine};
 use std::collections::BTreeMap;
 use std::ops::ControlFlow;
 use std::sync::Mutex;

@@ -1,9 +1,11 @@
 //! Warnings about a view that does not exist or has no space, and about targets that find nothing.
 
 use crate::out::{CliError, print_to_stderr};
+use faultline_kernel::Time;
 use faultline_lab::drawing::Still;
-use faultline_lab::picture::Point;
-use faultline_lab::{Command, Scenario, Session, Time, describe};
+use faultline_picture::Point;
+use faultline_scenario::Scenario;
+use faultline_session::{Command, Session, describe};
 
 /// How many events are played at a time.
 const SLICE_EVENTS: u32 = 100_000;

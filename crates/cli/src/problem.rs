@@ -3,10 +3,10 @@
 use crate::course::counted;
 use crate::option_values::text;
 use crate::out::{CliError, ExitStatus, Out, unexpected};
-use faultline_lab::problem::{
+use faultline_scenario::{link, markup};
+use faultline_teaching::problem::{
     Answer, Given, Item, Kind, Part, Problem, Table, kinds, practice_number,
 };
-use faultline_lab::{link, markup};
 use lexopt::{Arg, Parser, ValueExt};
 use serde_json::{Value, json};
 

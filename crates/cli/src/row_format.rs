@@ -1,6 +1,6 @@
 //! How the rows of a sweep are written, and recognised again when a file is continued.
 
-use faultline_lab::export_text::csv_cell;
+use faultline_scenario::export_text::csv_cell;
 use serde::Deserialize;
 use serde_json::Value;
 use std::collections::BTreeMap;

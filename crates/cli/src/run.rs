@@ -7,10 +7,13 @@ use crate::out::{CliError, ExitStatus, Out, print_to_stderr, unexpected};
 use crate::progress::Progress;
 use crate::scenario_source::{self, ScenarioChanges};
 use crate::{network_option, run_swarm};
-use faultline_lab::{
-    BrokenProperty, Exporter, HeadlessRun, Scenario, Span, Time, TimeModel, client_history, code,
-    script,
-};
+use faultline_analysis::client_history;
+use faultline_guests::code;
+use faultline_kernel::{Span, Time};
+use faultline_lab::Exporter;
+use faultline_scenario::{Scenario, script};
+use faultline_session::{BrokenProperty, HeadlessRun};
+use faultline_sim::swarm::TimeModel;
 use lexopt::{Arg, Parser, ValueExt};
 
 const HELP: &str = "\
@@ -270,7 +273,7 @@ fn report(
     recording: &HeadlessRun,
     options: &Options,
     broken: &[BrokenProperty],
-    too_long: Option<&faultline_lab::Error>,
+    too_long: Option<&faultline_scenario::Error>,
 ) -> ExitStatus {
     let events = recording.log().len();
     let last = events.checked_sub(1).and_then(|last| recording.log().get(last));
@@ -325,14 +328,14 @@ fn unmet_expectations(
 
 /// Why a program has no verdict, although its test has ended.
 pub(crate) fn why_unknown(report: &code::Report) -> Option<String> {
-    let is_unknown = report.is_final && report.validity == code::Validity::Unknown;
+    let is_unknown = report.is_final && report.validity == faultline_foreign::Validity::Unknown;
     is_unknown.then(|| format!("the verdict is unknown: {}", report.summary))
 }
 
 /// What the first finding about a program shows, and the remarks of the checker.
 fn print_details(report: &code::Report) {
     if let Some(evidence) = report.findings.first().and_then(|it| it.evidence.as_ref()) {
-        let text = evidence.to_text(faultline_lab::TimeScale::Seconds);
+        let text = evidence.to_text(faultline_foreign::TimeScale::Seconds);
         text.lines().for_each(|line| print_to_stderr(&format!("  {line}")));
     }
     report.remarks.iter().for_each(|remark| print_to_stderr(&format!("Note: {remark}")));

@@ -2,8 +2,10 @@
 
 use crate::out::{CliError, ExitStatus, Out, print_to_stderr};
 use crate::run::LogFormat;
-use faultline_lab::swarm::{SliceProgress, SwarmRun, group_digits};
-use faultline_lab::{Scenario, Time};
+use faultline_analysis::swarm::{SliceProgress, SwarmRun};
+use faultline_kernel::Time;
+use faultline_scenario::Scenario;
+use faultline_scenario::base::typography::group_digits;
 
 /// Plays a swarm and writes the counts of each slice as soon as it is over.
 pub(crate) fn play(

@@ -4,11 +4,11 @@ use crate::file_kind::{self, Kind};
 use crate::network_option::NetworkOption;
 use crate::option_values::{set, text};
 use crate::out::{CliError, ExitStatus, print_to_stderr, shorten_lines};
-use faultline_lab::ask::{StartWarning, start_warning};
-use faultline_lab::diagram::{self, Diagram};
-use faultline_lab::{
-    Error, HeadlessRun, Scenario, ScenarioFile, Time, difference_to_saved_run, link, script,
-};
+use faultline_ask::{StartWarning, start_warning};
+use faultline_kernel::Time;
+use faultline_scenario::diagram::{self, Diagram};
+use faultline_scenario::{Error, Scenario, ScenarioFile, link, script};
+use faultline_session::{HeadlessRun, difference_to_saved_run};
 use lexopt::Parser;
 use std::fs::File;
 use std::io::Read;
@@ -82,13 +82,13 @@ pub(crate) fn shown_branch(found: Scenario) -> Result<Scenario, CliError> {
     if found.protocol == diagram::PROTOCOL {
         let remarks = Diagram::read(&found.program).map_err(Error::from)?.remarks();
         remarks.iter().for_each(|remark| print_to_stderr(remark));
-    } else if let Some(remark) = faultline_lab::code::remark(&found.program) {
+    } else if let Some(remark) = faultline_guests::code::remark(&found.program) {
         print_to_stderr(remark);
     }
     for remark in played_script(&found).iter().flat_map(|played| &played.remarks) {
         match remark.kind {
-            script::RemarkKind::Holds => {}
-            script::RemarkKind::Warning => print_to_stderr(&format!("warning: {remark}")),
+            faultline_script::RemarkKind::Holds => {}
+            faultline_script::RemarkKind::Warning => print_to_stderr(&format!("warning: {remark}")),
             _ => print_to_stderr(&format!("an expectation did not come true: {remark}")),
         }
     }
@@ -132,7 +132,10 @@ pub(crate) fn scenario_with_branches(name: &str) -> Result<Scenario, CliError> {
     let is_link = name.contains(['#', '=', '&']) || name.contains("://") || link::is_in(name);
     if is_file(name) {
         file_kind::read_small(name, &[Kind::Scenario], from_bytes)
-    } else if name.split_once('&').is_some_and(|(id, _)| faultline_lab::find_scenario(id).is_ok()) {
+    } else if name
+        .split_once('&')
+        .is_some_and(|(id, _)| faultline_scenario::find_scenario(id).is_ok())
+    {
         from_link(&format!("p={name}"))
     } else if is_link && link::is_course(name) {
         Err(Kind::Course.advice())
@@ -141,7 +144,7 @@ pub(crate) fn scenario_with_branches(name: &str) -> Result<Scenario, CliError> {
     } else {
         let not_found =
             |error| file_kind::advice_for_folder(name).unwrap_or_else(|| unknown(name, &error));
-        faultline_lab::find_scenario(name).map_err(not_found)
+        faultline_scenario::find_scenario(name).map_err(not_found)
     }
 }
 
@@ -252,7 +255,7 @@ pub(crate) fn read(name: &str, bytes_max: usize) -> Result<String, CliError> {
     let may_be_program = name == "-" || name.ends_with("js") || name.ends_with(".ts");
     let read = |bytes: &[u8]| match Kind::of(bytes).filter(|_| !may_be_program) {
         Some(kind) => Err(kind.advice()),
-        None => Ok(faultline_lab::decode_text(bytes)?),
+        None => Ok(faultline_scenario::decode_text(bytes)?),
     };
     file_kind::read(name, bytes_max, |_| may_be_program, read)
 }

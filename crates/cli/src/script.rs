@@ -2,7 +2,9 @@
 
 use crate::out::{CliError, ExitStatus, Out, print_to_stderr, unexpected};
 use crate::scenario_source;
-use faultline_lab::{Command, Session, link, writing};
+use faultline_lab::writing;
+use faultline_scenario::link;
+use faultline_session::{Command, Session};
 use lexopt::{Arg, Parser, ValueExt};
 
 const HELP: &str = "\

@@ -4,7 +4,7 @@ use crate::course::{CourseOrScenario, course_or_scenario_in, find_course_or_scen
 use crate::file_kind::{self, Kind};
 use crate::out::CliError;
 use crate::{import, scenario_source};
-use faultline_lab::recording::{BYTES_MAX, Recording};
+use faultline_foreign::recording::{BYTES_MAX, Recording};
 
 /// What `open` and `draw` show.
 pub(crate) enum Shown {

@@ -4,10 +4,13 @@ use crate::file_ending::{self, Format};
 use crate::option_values::text;
 use crate::out::{CliError, ExitStatus, Out, print_to_stderr, unexpected};
 use crate::{picture_warnings, scenario_source};
+use faultline_explain::retelling;
+use faultline_kernel::Time;
 use faultline_lab::drawing::STAGE_SIZE;
 use faultline_lab::handout::Handout;
-use faultline_lab::words::translated;
-use faultline_lab::{HeadlessRun, Question, Scenario, Step, Time, markup, retelling};
+use faultline_scenario::words::translated;
+use faultline_scenario::{Question, Scenario, Step, markup};
+use faultline_session::HeadlessRun;
 use lexopt::{Arg, Parser, ValueExt};
 
 const HELP: &str = "\

@@ -99,7 +99,7 @@ fn merged(known: &[Entry], options: &Options) -> Result<Merged, CliError> {
     }
     if let Some(name) = options.parts.iter().find(|name| !parts.contains_key(*name)) {
         let names: Vec<&str> = parts.keys().map(String::as_str).collect();
-        let names = faultline_lab::nearest_first(name, &names);
+        let names = faultline_scenario::nearest_first(name, &names);
         return Err(CliError::bad_input(format!("there is no part “{name}”; there are {names}")));
     }
     Ok((parts, gone))

@@ -258,7 +258,7 @@ fn the_example_autograder_grades_a_stored_receipt_and_refuses_the_students_copy(
 
 #[test]
 fn homework_is_graded_against_a_roster_and_its_solutions_are_released() {
-    use faultline_lab::course::{CourseFile, Progress, Receipt, StudentId};
+    use faultline_teaching::course::{CourseFile, Progress, Receipt, StudentId};
     let file = concat!(env!("CARGO_MANIFEST_DIR"), "/../../examples/homework.toml");
     let link = faultline(&["course", file, "--solutions"]).stdout;
     let course = CourseFile::from_link(&link).and_then(|it| it.course()).expect("it is a link");

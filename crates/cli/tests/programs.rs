@@ -7,7 +7,7 @@ use common::{CommandOutput, faultline};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-const NODE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../harness/tests/node.mjs");
+const NODE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../programs/harness/tests/node.mjs");
 
 fn empty_folder(name: &str) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("programs").join(name);

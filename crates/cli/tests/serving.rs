@@ -1,6 +1,6 @@
 //! `serve` and `open`, with a small site in place of the page. `tests/packages/` has the real one.
 
-use faultline_lab::{Scenario, link};
+use faultline_scenario::{Scenario, link};
 use serde_json::{Value, json};
 use std::fs;
 use std::io::{BufRead, BufReader, Read, Write};

@@ -3,7 +3,7 @@
 mod common;
 
 use common::{faultline, faultline_with};
-use faultline_lab::link;
+use faultline_scenario::link;
 use serde_json::{Value, json};
 
 const WITHOUT_TERMS: &str = r#"

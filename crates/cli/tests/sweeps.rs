@@ -242,7 +242,7 @@ fn a_sweep_continues_a_file_of_an_older_release() {
 #[test]
 fn a_story_that_names_its_usual_view_keeps_the_keys_of_its_rows() {
     for name in ["raft/first-leader", "dht/half-crash"] {
-        let story = faultline_lab::find_scenario(name).expect(name);
+        let story = faultline_scenario::find_scenario(name).expect(name);
         let mut released: Value = serde_json::from_str(&story.to_json()).expect("it is JSON");
         released.as_object_mut().and_then(|keys| keys.remove("focus")).expect("it has a focus");
         let keys = |scenario, input: &str| {

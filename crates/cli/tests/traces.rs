@@ -76,7 +76,7 @@ fn the_page_for_the_folder_of_a_test_carries_its_recording_as_text() {
 
 /// Runs a short test of this workload, and gives the folder of its files.
 fn store_of(workload: &str) -> String {
-    const NODE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../harness/tests/node.mjs");
+    const NODE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../programs/harness/tests/node.mjs");
     let store = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("reopened-{workload}"));
     let store = store.display().to_string();
     let _ = fs::remove_dir_all(&store);
@@ -222,7 +222,9 @@ const LOST_MESSAGE: &str = "{:process 0, :type :invoke, :f :broadcast, :value 5}
 
 #[test]
 fn the_operations_of_any_workload_are_shown_with_the_one_that_is_wrong() {
-    use faultline_lab::{OperationResult, Session, recording};
+    use faultline_guests::recording;
+    use faultline_scenario::OperationResult;
+    use faultline_session::Session;
     let imported =
         faultline_traces::import(LOST_MESSAGE, "t", &Default::default()).expect("it is sound");
     let opened = recording::scenario(imported.recording).and_then(Session::open);

@@ -2,11 +2,11 @@
 //! protocol under random faults, and scripts.
 
 use crate::random_script::random_script;
-use faultline_lab::chaos::chaos;
-use faultline_lab::swarm::SwarmRun;
-use faultline_lab::{
-    HeadlessRun, Scenario, Span, Time, code, library, library_scenario, protocols, script,
-};
+use faultline_analysis::chaos::chaos;
+use faultline_analysis::swarm::SwarmRun;
+use faultline_kernel::{Span, Time};
+use faultline_scenario::{Scenario, library, library_scenario, protocols, script};
+use faultline_session::HeadlessRun;
 use faultline_sim::Workload;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -63,7 +63,7 @@ pub fn transcript(id: &str) -> String {
 
 fn scenario(id: &str) -> Scenario {
     if id == PROGRAM {
-        code::set_host(faultline_engine::host);
+        faultline_code::set_host(faultline_engine::host);
         return crate::own_code::example();
     }
     let (protocol, scene) = id.split_once('/').expect("an id has two parts");

@@ -12,7 +12,8 @@ pub mod own_code;
 pub use faultline_wasm::Lab;
 
 use faultline_kernel::{KeyedRng, RngPurpose, Span, Time};
-use faultline_lab::{Command, HeadlessRun, Scenario, Session, Tempo, describe};
+use faultline_scenario::Scenario;
+use faultline_session::{Command, HeadlessRun, Session, Tempo, describe};
 use faultline_sim::{EventKind, Workload};
 use wasm_bindgen::prelude::wasm_bindgen;
 

@@ -1,8 +1,10 @@
 //! Nodes in JavaScript: a whole run, and the engine alone on the calls of that run.
 
 use faultline_engine::case_player as player;
-use faultline_lab::code::host::{Call, Effect, Host, Instance};
-use faultline_lab::{Command, Scenario, ScenarioFile, Session, code};
+use faultline_foreign::host::{Call, Effect, Host, Instance};
+use faultline_guests::code;
+use faultline_scenario::{Scenario, ScenarioFile};
+use faultline_session::{Command, Session};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -93,7 +95,7 @@ impl Programs {
 }
 
 fn play(host: Rc<dyn Host>) {
-    code::set_host_of_thread(host);
+    faultline_code::set_host_of_thread(host);
     let mut scenario = example();
     // Writing and showing all messages for each event would hide what the simulator costs.
     let is_light = |line: &&str| !line.contains("disk.set") && !line.contains("node.show");
@@ -104,5 +106,5 @@ fn play(host: Rc<dyn Host>) {
     session.apply(Command::RunTo(code::end(&session))).expect("a run can be played");
     while session.work(100_000) {}
     let report = code::report(&session).expect("it has a program");
-    assert!(report.validity == code::Validity::Valid, "{}", report.summary);
+    assert!(report.validity == faultline_foreign::Validity::Valid, "{}", report.summary);
 }

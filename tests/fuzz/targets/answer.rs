@@ -2,7 +2,7 @@
 
 #![no_main]
 
-use faultline_lab::problem::{ANSWER_CHARS_MAX, Item, Shape};
+use faultline_teaching::problem::{ANSWER_CHARS_MAX, Item, Shape};
 
 libfuzzer_sys::fuzz_target!(|typed: &str| {
     let items = || vec![Item::plain("a"), Item::new("n2", "Server 2"), Item::new("x", "x = 1")];

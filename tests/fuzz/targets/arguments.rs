@@ -3,7 +3,7 @@
 #![no_main]
 use faultline_cli::arguments;
 use faultline_cli::out::CliError;
-use faultline_lab::Scenario;
+use faultline_scenario::Scenario;
 use lexopt::{Arg, Parser};
 
 libfuzzer_sys::fuzz_target!(|text: &str| {

@@ -2,7 +2,7 @@
 
 #![no_main]
 
-use faultline_lab::course::{CourseFile, FileKind};
+use faultline_teaching::course::{CourseFile, FileKind};
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let read = |bytes: &[u8]| CourseFile::from_bytes(bytes).and_then(|file| file.course());

@@ -2,8 +2,8 @@
 
 #![no_main]
 
-use faultline_lab::ScenarioFile;
-use faultline_lab::diagram::Diagram;
+use faultline_scenario::ScenarioFile;
+use faultline_scenario::diagram::Diagram;
 use faultline_lab::drawing::{Theme, diagram_svg};
 
 libfuzzer_sys::fuzz_target!(|text: &str| {

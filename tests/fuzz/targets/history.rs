@@ -3,7 +3,7 @@
 #![no_main]
 
 use faultline_cli::history_file::{HistoryFile, Interpretation};
-use faultline_lab::check::{History, HistoryError, Model, check};
+use faultline_check::{History, HistoryError, Model, check};
 
 /// How many steps the check of one history may take.
 const STEPS: u64 = 5_000;

@@ -2,11 +2,11 @@
 
 #![no_main]
 
-use faultline_lab::link;
+use faultline_scenario::link;
 
 libfuzzer_sys::fuzz_target!(|text: &str| {
-    let _ = (link::is_in(text), faultline_lab::missing_protocol(text));
+    let _ = (link::is_in(text), faultline_scenario::missing_protocol(text));
     // A link brings the texts of a story, so any text may come to be read for its marks.
-    assert!(faultline_lab::markup::plain(text).len() <= text.len());
+    assert!(faultline_scenario::markup::plain(text).len() <= text.len());
     faultline_fuzz::play(link::decode(text));
 });

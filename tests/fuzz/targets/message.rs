@@ -2,7 +2,8 @@
 
 #![no_main]
 
-use faultline_lab::{Scenario, Session};
+use faultline_scenario::Scenario;
+use faultline_session::Session;
 use faultline_wasm::host;
 use faultline_wasm::host_message::{self, HostFieldValue, OutgoingMessage};
 use serde_json::Value;

@@ -2,7 +2,7 @@
 
 #![no_main]
 
-use faultline_lab::course::{CourseFile, Gradebook, Progress, Receipt};
+use faultline_teaching::course::{CourseFile, Gradebook, Progress, Receipt};
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let sealed = serde_json::from_slice::<Receipt>(bytes).map(|receipt| receipt.to_text());

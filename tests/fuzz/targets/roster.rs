@@ -2,10 +2,10 @@
 
 #![no_main]
 
-use faultline_lab::course::{Course, Gradebook, Item, Progress, Receipt, Roster, StudentId};
+use faultline_teaching::course::{Course, Gradebook, Item, Progress, Receipt, Roster, StudentId};
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
-    let items = faultline_lab::problem::kinds().take(1).map(|kind| Item::problem(kind, 1));
+    let items = faultline_teaching::problem::kinds().take(1).map(|kind| Item::problem(kind, 1));
     let course = Course::new("Homework", "", items.collect()).expect("it is sound");
     let mut progress = Progress::default();
     progress.set_student(&course, StudentId::new("701").expect("it is an id"));

@@ -2,6 +2,6 @@
 
 #![no_main]
 
-use faultline_lab::Scenario;
+use faultline_scenario::Scenario;
 
 libfuzzer_sys::fuzz_target!(|json: &str| faultline_fuzz::play(Scenario::from_json(json)));

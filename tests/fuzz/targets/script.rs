@@ -2,7 +2,7 @@
 
 #![no_main]
 
-use faultline_lab::script;
+use faultline_scenario::script;
 
 libfuzzer_sys::fuzz_target!(|text: &str| {
     let _ = script::is_script(text);

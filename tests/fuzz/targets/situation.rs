@@ -2,7 +2,7 @@
 
 #![no_main]
 
-use faultline_lab::ask::{Inquiry, Question, Situation};
+use faultline_ask::{Inquiry, Question, Situation};
 
 libfuzzer_sys::fuzz_target!(|text: &str| {
     for protocol in ["raft", "paxos"] {

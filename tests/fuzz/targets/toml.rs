@@ -2,7 +2,7 @@
 
 #![no_main]
 
-use faultline_lab::ScenarioFile;
+use faultline_scenario::ScenarioFile;
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     faultline_fuzz::play(ScenarioFile::from_bytes(bytes).and_then(|file| file.scenario()));

@@ -114,7 +114,7 @@ const TEXTS = [
     fragment: "tour=raft", edit: (text) => text.replace(/^> /m, "$&Edited "), mistake: "crash Z" },
   { path: `${RAFT}/en.ftl`, fragment: "p=raft&scene=first-leader",
     edit: (text) => text.replaceAll("= follower", "= Edited"), mistake: "raft-open = {" },
-  { path: "crates/languages/texts/es/raft.po", fragment: "p=raft", query: "?lang=es",
+  { path: "crates/teaching/languages/texts/es/raft.po", fragment: "p=raft", query: "?lang=es",
     edit: (text) => text.replaceAll('msgstr "seguidor', 'msgstr "Edited'), mistake: "wrong" },
 ];
 

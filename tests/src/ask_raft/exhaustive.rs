@@ -3,12 +3,12 @@
 use super::{Server, ask, possible};
 use crate::parallel::for_each_on_all_cores;
 use crate::support::iterations::{all_iterations, print_result};
+use faultline_ask::{Question, Verdict};
 use faultline_explore::{Ending, Search};
 use faultline_kernel::questions::{self, Recipient};
 use faultline_kernel::{NodeStorage, ProtocolRequest};
-use faultline_lab::Input;
-use faultline_lab::ask::{Question, Verdict};
 use faultline_protocols::raft::{Raft, Request};
+use faultline_scenario::Input;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -17,7 +17,7 @@ const WRITES: &[(Recipient, &str)] = &[(Recipient::AnyNode, ""); 2];
 
 /// The disks after every order and loss of messages.
 fn reachable(writes: usize) -> BTreeSet<Vec<Server>> {
-    let offered = faultline_lab::explore::questions("raft").remove(0);
+    let offered = faultline_analysis::explore::questions("raft").remove(0);
     let (explorer, usual) = offered.setup(usize::MAX).expect("its defaults fit");
     let question = questions::Question::new("disks", usual.question.properties)
         .timeouts(TIMEOUTS, &["election"])

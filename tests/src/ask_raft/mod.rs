@@ -5,9 +5,11 @@ mod moments;
 mod published;
 mod random_runs;
 
-use faultline_lab::ask::{Answer, Inquiry, Question, Situation, Verdict};
-use faultline_lab::{HeadlessRun, NodeId, Scenario, link};
+use faultline_ask::{Answer, Inquiry, Question, Situation, Verdict};
+use faultline_kernel::NodeId;
 use faultline_protocols::raft::{Disk, Raft};
+use faultline_scenario::{Scenario, link};
+use faultline_session::HeadlessRun;
 use faultline_sim::World;
 use serde_json::json;
 

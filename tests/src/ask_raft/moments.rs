@@ -4,10 +4,11 @@
 use super::fate;
 use crate::parallel::on_all_cores;
 use crate::support::iterations::{all_iterations, print_result};
+use faultline_ask::{Answer, Inquiry, Question, Situation, Verdict};
 use faultline_kernel::{KeyedRng, NodeId, RngPurpose, Span, Time};
-use faultline_lab::ask::{Answer, Inquiry, Question, Situation, Verdict};
-use faultline_lab::{HeadlessRun, Input, Scenario};
 use faultline_protocols::raft::{Node, Raft, Role};
+use faultline_scenario::{Input, Scenario};
+use faultline_session::HeadlessRun;
 use serde_json::json;
 
 const SERVERS: u32 = 5;

@@ -2,8 +2,8 @@
 
 use super::{Server, ask, fate, play, possible, situation};
 use crate::support::iterations::print_result;
-use faultline_lab::NodeId;
-use faultline_lab::ask::{Answer, Column, Inquiry, Place, Question, Situation, Verdict};
+use faultline_ask::{Answer, Column, Inquiry, Place, Question, Situation, Verdict};
+use faultline_kernel::NodeId;
 use serde_json::json;
 
 /// Reads `112 -/3 11/3/2`: the terms of the entries, then the current term, then the vote.
@@ -121,7 +121,7 @@ fn a_run_starts_in_a_term_in_which_its_logs_can_occur() {
     for run in [ask(&logs, Question::SafeEntries).run, situation(&logs).scenario().ok()] {
         let run = run.expect("it can be played");
         assert_eq!(run.disks["n1"]["current_term"], 4);
-        assert_eq!(faultline_lab::ask::start_warning(&run), None);
+        assert_eq!(faultline_ask::start_warning(&run), None);
     }
 }
 

@@ -3,10 +3,11 @@
 use super::{Server, ask, fate, play, possible, servers_of};
 use crate::parallel::on_all_cores;
 use crate::support::iterations::{all_iterations, print_result};
+use faultline_ask::{Question, Verdict};
 use faultline_kernel::{KeyedRng, NodeId, RngPurpose, Span, Time};
-use faultline_lab::ask::{Question, Verdict};
-use faultline_lab::{HeadlessRun, Input, Scenario};
 use faultline_protocols::raft::{Node, Raft, Role};
+use faultline_scenario::{Input, Scenario};
+use faultline_session::HeadlessRun;
 use faultline_sim::Progress;
 
 const LATENCY_MAX: Span = Span::millis(25);

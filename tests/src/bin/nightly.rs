@@ -2,7 +2,7 @@
 
 #![expect(clippy::disallowed_types, reason = "how long a row takes is part of the table")]
 
-use faultline_lab::protocols;
+use faultline_scenario::protocols;
 use faultline_tests::extreme_runs;
 use faultline_tests::nightly_runs::{ROWS, SEEDS, SEEDS_MAX, TABLE_HEADER, TableLine};
 use lexopt::{Arg, Parser, ValueExt};

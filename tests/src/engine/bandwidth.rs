@@ -3,15 +3,16 @@
 use super::step_by_step::{act, apply, assert_is_shared, sandbox, wait};
 use crate::support::iterations::iterations;
 use crate::support::random_commands::open;
+use faultline_analysis::chaos::chaos;
+use faultline_explain::playground;
+use faultline_explain::settings::{self, SettingScope};
 use faultline_kernel::{KeyedRng, NodeId, RngPurpose, Time};
-use faultline_lab::chaos::chaos;
-use faultline_lab::picture::{Figures, Point, Subject};
-use faultline_lab::settings::{self, SettingScope};
-use faultline_lab::{
-    Bandwidth, Command, DisplayState, HeadlessRun, Input, Scenario, describe, library_scenario,
-    log_export, playground,
-};
-use faultline_sim::{EventKind, Record};
+use faultline_lab::log_export;
+use faultline_picture::{Point, Subject};
+use faultline_scenario::{Input, Scenario, library_scenario};
+use faultline_session::picture::Figures;
+use faultline_session::{Command, DisplayState, HeadlessRun, describe};
+use faultline_sim::{Bandwidth, EventKind, Record};
 use serde_json::{Value, json};
 
 fn read(inputs: &[Value]) -> Result<Scenario, String> {

@@ -1,10 +1,11 @@
 //! Clients turn away from a leader that no longer answers: what an outage costs them is what the
 //! cluster needs to elect another one, not their own patience with the old one.
 
+use faultline_analysis::metrics::measure;
 use faultline_kernel::{NodeId, Span, SpanRange, Time};
-use faultline_lab::metrics::measure;
-use faultline_lab::{HeadlessRun, Input, Scenario, ScheduledInput};
-use faultline_sim::{Override, Workload};
+use faultline_scenario::{Input, Scenario};
+use faultline_session::HeadlessRun;
+use faultline_sim::{Override, ScheduledInput, Workload};
 use std::collections::BTreeMap;
 
 const FAULT: Time = Time(2_000_000);
@@ -103,7 +104,7 @@ fn partly_connected(pre_vote: u64) -> Scenario {
 #[test]
 fn elections_after_a_pre_vote_or_a_transfer_of_leadership_count() {
     for (scene, until) in [("transfer", 500_000), ("partial-partition", 1_500_000)] {
-        let scenario = faultline_lab::library_scenario("raft", scene).expect("it is there");
+        let scenario = faultline_scenario::library_scenario("raft", scene).expect("it is there");
         let recording = HeadlessRun::of(&scenario, Time(until)).expect("it is valid");
         let leaders = recording.transcript().matches(" becomes the leader of term").count();
         assert!(leaders > 1, "{scene}: there was more than one leader");

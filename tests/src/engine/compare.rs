@@ -3,14 +3,15 @@
 use super::every_input::{elected, leader};
 use super::step_by_step::{act, apply, wait};
 use crate::support::random_commands::open;
-use faultline_lab::compare::{Actions, ChartRow, Choice, Comparison, SEEDS, variables};
-use faultline_lab::data_centres::{list, move_node};
-use faultline_lab::metrics::measure;
-use faultline_lab::playground::{self, ControlChange, start_scene};
-use faultline_lab::{
-    Command, Condition, Input, NodeId, Party, Scenario, Session, Time, describe, library_scenario,
-    saved, script,
-};
+use faultline_analysis::compare::{Actions, ChartRow, Choice, Comparison, SEEDS, variables};
+use faultline_analysis::metrics::measure;
+use faultline_explain::data_centres::{list, move_node};
+use faultline_explain::playground::{self, ControlChange};
+use faultline_kernel::{NodeId, Time};
+use faultline_scenario::catalogue::protocol_catalogue::start_scene;
+use faultline_scenario::{Input, Scenario, library_scenario, script};
+use faultline_session::{Command, Session, describe, saved};
+use faultline_sim::{Condition, Party};
 
 fn playground(protocol: &str) -> Scenario {
     library_scenario(protocol, start_scene(protocol)).expect("it has a playground")

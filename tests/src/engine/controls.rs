@@ -2,14 +2,15 @@
 
 use super::step_by_step::{act, apply, assert_is_shared, press, sandbox, wait};
 use crate::support::random_commands::open;
-use faultline_kernel::{NodeId, Time};
-use faultline_lab::playground::{
+use faultline_explain::playground::{
     self, ControlChange, ControlRow, explain_change, explain_swarm_change, keeping_settings,
     size_control, with_size,
 };
-use faultline_lab::{
-    Command, Input, Scenario, Session, describe, library_scenario, log_export, saved, settings,
-};
+use faultline_explain::settings;
+use faultline_kernel::{NodeId, Time};
+use faultline_lab::log_export;
+use faultline_scenario::{Input, Scenario, library_scenario};
+use faultline_session::{Command, Session, describe, saved};
 
 fn started(protocol: &str) -> Session {
     let mut session = open(&sandbox(protocol));

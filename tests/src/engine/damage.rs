@@ -6,14 +6,17 @@ use crate::support::chaos_scenarios::{self, UNTIL};
 use crate::support::damaged_input::random_index;
 use crate::support::iterations::iterations;
 use crate::support::random_commands::open;
-use faultline_kernel::{DamageKind, KeyedRng, NodeId, Protocol, RngPurpose, Time};
-use faultline_lab::picture::{Figures, Point};
-use faultline_lab::{
-    Command, Damage, DamageValue, DisplayState, HeadlessRun, Input, Scenario, ScheduledInput,
-    Session, TaskState, damage_form, describe, library_scenario, log_export, playground,
+use faultline_explain::{damage_form, playground};
+use faultline_kernel::{
+    Damage, DamageKind, DamageValue, KeyedRng, NodeId, Protocol, RngPurpose, Time,
 };
+use faultline_lab::log_export;
+use faultline_picture::Point;
 use faultline_protocols::{paxos::Paxos, raft::Raft};
-use faultline_sim::EventKind;
+use faultline_scenario::{Input, Scenario, library_scenario};
+use faultline_session::picture::Figures;
+use faultline_session::{Command, DisplayState, HeadlessRun, Session, TaskState, describe};
+use faultline_sim::{EventKind, ScheduledInput};
 use serde_json::json;
 use std::collections::BTreeSet;
 

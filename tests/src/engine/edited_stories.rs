@@ -2,11 +2,12 @@
 
 use super::step_by_step::{act, apply, sandbox, wait};
 use crate::support::random_commands::open;
-use faultline_lab::authoring::{OpenedDraft, open_draft, settings_of_story};
-use faultline_lab::{
-    Command, Input, Moment, NodeId, Scenario, Session, StoryDraft, library, library_scenario,
-    playground, saved,
-};
+use faultline_explain::authoring::{OpenedDraft, open_draft, settings_of_story};
+use faultline_explain::playground;
+use faultline_kernel::NodeId;
+use faultline_picture::Moment;
+use faultline_scenario::{Input, Scenario, StoryDraft, library, library_scenario};
+use faultline_session::{Command, Session, saved};
 use serde_json::{Value, json};
 
 const LEADER: NodeId = NodeId(0);

@@ -3,11 +3,12 @@
 
 use super::step_by_step::{act, sandbox, wait};
 use crate::support::random_commands::open;
-use faultline_lab::compare::Actions;
-use faultline_lab::settings::{self, Setting};
-use faultline_lab::{
-    Command, Damage, Input, NodeId, RoleShape, Scenario, Session, Time, describe, saved, space_time,
-};
+use faultline_analysis::compare::Actions;
+use faultline_analysis::space_time;
+use faultline_explain::settings::{self, Setting};
+use faultline_kernel::{Damage, NodeId, RoleShape, Time};
+use faultline_scenario::{Input, Scenario};
+use faultline_session::{Command, Session, describe, saved};
 
 fn damage(node: NodeId, field: &str, about: Option<NodeId>, value: &str) -> Input {
     Input::Damage { node, damage: Damage::new(field, about, value) }

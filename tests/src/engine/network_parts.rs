@@ -2,7 +2,8 @@
 //! itself.
 
 use faultline_kernel::{NodeId, Time};
-use faultline_lab::{Error, HeadlessRun, Scenario};
+use faultline_scenario::{Error, Scenario};
+use faultline_session::HeadlessRun;
 use faultline_sim::{EventKind, Record};
 use serde_json::{Value, json};
 

@@ -4,14 +4,14 @@ mod cuts;
 mod labels;
 mod sequences;
 
+use faultline_guests::recording;
 use faultline_kernel::{KeyedRng, RngPurpose};
-use faultline_lab::course::CourseFile;
-use faultline_lab::diagram::{self, Ask, Clock, Diagram, Edit, Spot};
 use faultline_lab::drawing::{Theme, diagram_svg};
-use faultline_lab::picture::{Point, Shape};
-use faultline_lab::{
-    Command, HeadlessRun, Input, ScenarioFile, Session, describe, link, recording,
-};
+use faultline_picture::{Point, Shape};
+use faultline_scenario::diagram::{self, Ask, Clock, Diagram, Edit, Spot};
+use faultline_scenario::{Input, ScenarioFile, link};
+use faultline_session::{Command, HeadlessRun, Session, describe};
+use faultline_teaching::course::CourseFile;
 use serde_json::json;
 
 /// The example in the chapter on time of Coulouris and others, Distributed Systems.

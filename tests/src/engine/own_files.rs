@@ -1,6 +1,6 @@
 //! Which files are Faultline's own, and so no traces, though they have something like a clock.
 
-use faultline_lab::course::{FileKind, Progress};
+use faultline_teaching::course::{FileKind, Progress};
 
 #[test]
 fn scenarios_courses_and_progress_are_own_files_even_if_damaged() {

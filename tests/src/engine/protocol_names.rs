@@ -1,8 +1,8 @@
 //! The usual names of a protocol work wherever its id does.
 
-use faultline_lab::course::Item;
-use faultline_lab::sources::library::aliases;
-use faultline_lab::{Scenario, ScenarioFile, find_scenario, link, protocols};
+use faultline_scenario::sources::library::aliases;
+use faultline_scenario::{Scenario, ScenarioFile, find_scenario, link, protocols};
+use faultline_teaching::course::Item;
 
 fn file_with(name: &str, version: impl std::fmt::Display, lines: &str) -> Scenario {
     let text = format!("format = 1\nprotocol = '{name}'\nversion = {version}\nseed = 1\n{lines}");

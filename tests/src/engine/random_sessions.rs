@@ -6,9 +6,10 @@ use crate::support::assert_same_scenario::assert_same_scenario;
 use crate::support::iterations::iterations;
 use crate::support::library_scenarios::sampled_scenarios;
 use crate::support::random_commands::{apply, open, random_session};
+use faultline_analysis::chaos::chaos;
 use faultline_kernel::Time;
-use faultline_lab::chaos::chaos;
-use faultline_lab::{Command, Scenario, Session, describe, link, saved};
+use faultline_scenario::{Scenario, link};
+use faultline_session::{Command, Session, describe, saved};
 
 /// How many random sessions each scenario gets; `FAULTLINE_JOURNEYS` asks for more.
 fn session_count() -> u64 {

@@ -1,11 +1,10 @@
 //! Regression tests: bugs once found in the simulator and the session do not come back.
 
 use faultline_kernel::{NodeId, Time};
-use faultline_lab::{
-    Command, Condition, Error, HeadlessRun, Input, MarkLevel, Moment, Scenario, Session, Tempo,
-    describe, saved,
-};
-use faultline_sim::{EventKind, Record};
+use faultline_picture::Moment;
+use faultline_scenario::{Error, Input, Scenario};
+use faultline_session::{Command, HeadlessRun, Session, Tempo, describe, saved};
+use faultline_sim::{Condition, EventKind, MarkLevel, Record};
 use serde_json::{Value, json};
 
 /// A scenario of a protocol, with these additional fields.
@@ -356,7 +355,7 @@ fn a_moment_between_nowhere_and_the_end_of_time_is_settled() {
 fn a_proposer_that_refuses_its_own_ballots_lets_time_pass_between_them() {
     let lines = "paxos A B\nset id_before_round\nset backoff_ms = 0\nset phase1_quorum = 1\n\
                  propose foo at B\n  Accept is lost\npropose bar at A\nwait 1s";
-    let script = faultline_lab::script::play(lines).into_scenario().expect("it has no error");
+    let script = faultline_scenario::script::play(lines).into_scenario().expect("it has no error");
     let with_rule = |rule: &str| {
         let parts = json!({
             "config": {

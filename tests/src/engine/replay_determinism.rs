@@ -2,10 +2,11 @@
 
 use crate::parallel::for_each_on_all_cores;
 use crate::support::library_scenarios::{DEFAULT_END, sampled_scenarios, scenarios};
-use faultline_lab::{
-    Command, Condition, HeadlessRun, Input, Moment, NodeId, Scenario, Session, Time, describe,
-    link, saved,
-};
+use faultline_kernel::{NodeId, Time};
+use faultline_picture::Moment;
+use faultline_scenario::{Input, Scenario, link};
+use faultline_session::{Command, HeadlessRun, Session, describe, saved};
+use faultline_sim::Condition;
 
 /// A session that has arrived.
 fn open(scenario: &Scenario) -> Session {
@@ -26,7 +27,7 @@ fn play_for(session: &mut Session, us: u64) {
 }
 
 fn play_until(session: &mut Session, time: Time) {
-    session.apply(Command::Tempo(faultline_lab::Tempo::Fixed(10.0))).expect("a tempo");
+    session.apply(Command::Tempo(faultline_session::Tempo::Fixed(10.0))).expect("a tempo");
     session.apply(Command::Play).expect("play");
     while session.playback().playing() && session.timeline().moment().time < time {
         session.tick(16.0);

@@ -7,10 +7,11 @@
 use crate::parallel::for_each_on_all_cores;
 use crate::support::iterations::{iterations, print_result};
 use crate::support::library_scenarios::{DEFAULT_END, scenarios};
+use faultline_analysis::chaos::chaos;
 use faultline_kernel::{KeyedRng, NodeId, RngPurpose, Time};
-use faultline_lab::chaos::chaos;
-use faultline_lab::{HeadlessRun, Input, MessageId, Scenario, ScheduledInput};
-use faultline_sim::{Counting, EventKind, Log, LossReason, MarkLevel};
+use faultline_scenario::{Input, Scenario};
+use faultline_session::HeadlessRun;
+use faultline_sim::{Counting, EventKind, Log, LossReason, MarkLevel, MessageId, ScheduledInput};
 use std::collections::BTreeMap;
 
 /// How many messages are taken out of each run, one at a time.

@@ -3,9 +3,11 @@
 use crate::parallel::for_each_on_all_cores;
 use crate::support::iterations::IS_FULL;
 use crate::support::random_commands::open;
+use faultline_analysis::chaos::chaos;
 use faultline_kernel::{KeyedRng, NodeId, RngPurpose, Span, Time};
-use faultline_lab::chaos::chaos;
-use faultline_lab::{Command, Scenario, Scene, Session, describe, protocols};
+use faultline_picture::Scene;
+use faultline_scenario::{Scenario, protocols};
+use faultline_session::{Command, Session, describe};
 use faultline_sim::Workload;
 
 /// Many times the number of events between two snapshots.

@@ -2,10 +2,12 @@
 
 use crate::support::random_commands::open;
 pub(super) use crate::support::random_commands::sandbox;
+use faultline_explain::playground;
 use faultline_kernel::{KeyedRng, NodeId, RngPurpose, Span, Time};
-use faultline_lab::{
-    Command, Input, MessageState, Scenario, Session, describe, link, log_export, playground, saved,
-};
+use faultline_lab::log_export;
+use faultline_picture::MessageState;
+use faultline_scenario::{Input, Scenario, link};
+use faultline_session::{Command, Session, describe, saved};
 use faultline_sim::Workload;
 
 pub(super) fn apply(session: &mut Session, command: Command) {
@@ -151,7 +153,7 @@ fn a_timer_fires_when_it_is_clicked_and_a_crashed_node_receives_nothing() {
 
 #[test]
 fn random_moves_in_every_protocol_are_undone_redone_and_shared() {
-    for (seed, (about, _)) in (0..).zip(faultline_lab::protocols()) {
+    for (seed, (about, _)) in (0..).zip(faultline_scenario::protocols()) {
         let mut rng = KeyedRng::new(seed, RngPurpose::Choose, &[]);
         let mut scenario = sandbox(about.id);
         scenario.network.disk_us = [0, 3_000];

@@ -1,6 +1,7 @@
 //! A scenario can give each server of a global snapshot its own money.
 
-use faultline_lab::{HeadlessRun, ScenarioFile};
+use faultline_scenario::ScenarioFile;
+use faultline_session::HeadlessRun;
 
 const SCENARIO: &str = r#"
 format = 1

@@ -1,9 +1,12 @@
 //! A run that fails never gets a better number than one that succeeds.
 
 use crate::support::random_commands::open;
-use faultline_lab::compare::{Choice, Comparison};
-use faultline_lab::metrics::measure;
-use faultline_lab::{Input, NodeId, Scenario, ScheduledInput, Time, TimeModel, library_scenario};
+use faultline_analysis::compare::{Choice, Comparison};
+use faultline_analysis::metrics::measure;
+use faultline_kernel::{NodeId, Time};
+use faultline_scenario::{Input, Scenario, library_scenario};
+use faultline_sim::ScheduledInput;
+use faultline_sim::swarm::TimeModel;
 use serde_json::json;
 
 /// The scenario with more inputs, each at so many milliseconds.

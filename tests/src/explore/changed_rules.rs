@@ -2,12 +2,14 @@
 
 use crate::parallel::for_each_on_all_cores;
 use crate::support::iterations::{IS_FULL, iterations};
-use faultline_lab::ask::changes::Verdict::{BreaksSafety, NothingFound, StopsProgress};
-use faultline_lab::ask::changes::{Finding, Inquiry, Verdict, change, changes};
-use faultline_lab::chaos::random_scenario;
-use faultline_lab::explore::{Answer, PAGE_BYTES_MAX, Question, Search, questions};
-use faultline_lab::why::{AlgorithmLine, algorithm_lines};
-use faultline_lab::{HeadlessRun, Scenario, Session, Time, link, protocols};
+use faultline_analysis::chaos::random_scenario;
+use faultline_analysis::explore::{Answer, PAGE_BYTES_MAX, Question, Search, questions};
+use faultline_ask::changes::Verdict::{self, BreaksSafety, NothingFound, StopsProgress};
+use faultline_ask::changes::{Finding, Inquiry, change, changes};
+use faultline_explain::why::{AlgorithmLine, algorithm_lines};
+use faultline_kernel::Time;
+use faultline_scenario::{Scenario, link, protocols};
+use faultline_session::{HeadlessRun, Session};
 use faultline_sim::EventKind;
 use std::collections::BTreeSet;
 

@@ -5,10 +5,10 @@
 //! therefore only fall before its first write; `questions.rs` replays one that falls later.
 
 use super::finish;
+use faultline_analysis::explore::questions;
 use faultline_explore::{Ending, Setup};
 use faultline_kernel::questions::{Budgets, Network, Recipient};
 use faultline_kernel::{NodeId, NodeStorage, Protocol, Span, SpanRange, Time};
-use faultline_lab::explore::questions;
 use faultline_protocols::{commit, crdt, fastpaxos, generals, multipaxos, mutex, paxos, raft};
 use faultline_sim::{
     ErasedValue, EventKind, FlightView, MessageId, Override, Run, ScheduledInput, SimConfig, World,

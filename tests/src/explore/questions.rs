@@ -1,13 +1,12 @@
 //! What holds of every question that a protocol declares.
 
-use faultline_lab::explore::{
-    Answer, CounterExample, Network, Outcome, PAGE_BYTES_MAX, Question, Search, has_questions,
-    questions,
+use faultline_analysis::explore::{
+    Answer, CounterExample, Outcome, PAGE_BYTES_MAX, Question, Search, has_questions, questions,
 };
-use faultline_lab::{
-    Command, HeadlessRun, Input, MessageId, Scenario, Session, TaskState, describe, protocols,
-};
-use faultline_sim::EventKind;
+use faultline_kernel::questions::Network;
+use faultline_scenario::{Input, Scenario, protocols};
+use faultline_session::{Command, HeadlessRun, Session, TaskState, describe};
+use faultline_sim::{EventKind, MessageId};
 use std::collections::BTreeSet;
 
 /// These ask for more than their protocols promise, so they break with all their rules.

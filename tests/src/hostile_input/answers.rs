@@ -1,7 +1,7 @@
 //! What a student types as the answer to a problem.
 
 use super::{READ_BYTES_MAX, check_mutations, mutate_texts};
-use faultline_lab::problem::{ANSWER_CHARS_MAX, Item, Shape};
+use faultline_teaching::problem::{ANSWER_CHARS_MAX, Item, Shape};
 
 #[test]
 fn a_typed_answer_is_refused_or_reads_the_same_when_it_is_shown() {

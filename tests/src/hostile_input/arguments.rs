@@ -2,7 +2,8 @@
 
 use super::{PLAY_BYTES_MAX, check_mutations, mutate_texts};
 use faultline_cli::{option_values, out::CliError};
-use faultline_lab::{Scenario, Session};
+use faultline_scenario::Scenario;
+use faultline_session::Session;
 use lexopt::Parser;
 
 /// Options and their values, one in each line.

@@ -3,12 +3,13 @@
 use super::{PLAY_BYTES_MAX, check_mutations, mutate_texts};
 use crate::support::damaged_input;
 use crate::support::random_commands::{apply, open};
-use faultline_kernel::KeyedRng;
-use faultline_lab::course::{
+use faultline_kernel::{KeyedRng, NodeId, Time};
+use faultline_scenario::Input;
+use faultline_session::Command;
+use faultline_session::results::story_result;
+use faultline_teaching::course::{
     Course, CourseFile, FileKind, Gradebook, Progress, Receipt, Roster, StudentId,
 };
-use faultline_lab::results::story_result;
-use faultline_lab::{Command, Input, NodeId, Time};
 use serde_json::{Value, json};
 
 const COURSE: &str = include_str!("../../courses/course.toml");

@@ -1,9 +1,9 @@
 //! The text of a space-time diagram.
 
 use super::{PLAY_BYTES_MAX, check_mutations, mutate_texts};
-use faultline_lab::diagram::Diagram;
 use faultline_lab::drawing::{Theme, diagram_svg};
-use faultline_lab::picture::SIZE_MIN;
+use faultline_picture::SIZE_MIN;
+use faultline_scenario::diagram::Diagram;
 
 const TEXTS: [&str; 5] = [
     include_str!("../../../examples/diagram.txt"),

@@ -4,10 +4,12 @@ use super::{PLAY_BYTES_MAX, READ_BYTES_MAX, check_mutations, mutate_texts, pick}
 use crate::support::chaos_scenarios;
 use crate::support::damaged_input;
 use crate::support::library_scenarios::{scenarios, swarms};
+use faultline_analysis::chaos::with_clients;
+use faultline_analysis::client_history;
+use faultline_check::{History, Model, check};
 use faultline_kernel::KeyedRng;
-use faultline_lab::chaos::with_clients;
-use faultline_lab::check::{History, Model, check};
-use faultline_lab::{HeadlessRun, Scenario, Session, client_history, link};
+use faultline_scenario::{Scenario, link};
+use faultline_session::{HeadlessRun, Session};
 use faultline_traces::history_file::HistoryFile;
 use faultline_wasm::host_message::{self, HostFieldValue, OutgoingMessage};
 use faultline_wasm::host_message_handler;
@@ -85,7 +87,7 @@ fn histories() -> Vec<(Model, String)> {
             with_clients(&plain, seed, chaos_scenarios::UNTIL).expect("Raft has clients");
         let mut recording = HeadlessRun::begin(&scenario, false).expect("it is sound");
         recording.record_clients();
-        recording.play_until(faultline_lab::Time(350_000));
+        recording.play_until(faultline_kernel::Time(350_000));
         let (model, lines) = client_history::of_run(&recording);
         let line = |line| serde_json::to_string(&line).expect("a line has a form") + "\n";
         (model, lines.into_iter().map(line).collect())

@@ -4,12 +4,10 @@ use super::{PLAY_BYTES_MAX, check_mutations, mutate_texts, pick};
 use crate::support::damaged_input;
 use crate::support::library_scenarios::{golden_path, scenarios, swarms};
 use crate::support::random_commands::random_session;
+use faultline_analysis::swarm::SwarmSession;
 use faultline_kernel::{KeyedRng, NodeId, Time};
-use faultline_lab::swarm::SwarmSession;
-use faultline_lab::{
-    Command, Error, Input, Scenario, ScenarioFile, Session, describe, library, link, saved,
-    scenario,
-};
+use faultline_scenario::{Error, Input, Scenario, ScenarioFile, library, link, scenario};
+use faultline_session::{Command, Session, describe, saved};
 use serde_json::Value;
 use std::sync::OnceLock;
 
@@ -159,7 +157,7 @@ fn hostile_links_are_read_or_refused() {
 
 #[test]
 fn hostile_names_are_read_or_refused() {
-    let name = |row: faultline_lab::LibraryRow| {
+    let name = |row: faultline_scenario::LibraryRow| {
         format!("#{}&n=5&seed=42", link::library_link(row.protocol, row.id))
     };
     let names = library().into_iter().map(name).enumerate();
@@ -228,5 +226,5 @@ fn a_small_link_that_unpacks_to_much_is_refused() {
 }
 
 fn library_text() -> String {
-    faultline_lab::default_scenario().expect("the library is not empty").to_json()
+    faultline_scenario::default_scenario().expect("the library is not empty").to_json()
 }

@@ -1,7 +1,7 @@
 //! The text of a script.
 
 use super::{PLAY_BYTES_MAX, check_mutations, mutate_texts};
-use faultline_lab::script;
+use faultline_scenario::script;
 
 #[test]
 fn hostile_scripts_are_refused_at_a_line_or_played() {

@@ -1,8 +1,8 @@
 //! The PO files of a translation.
 
 use super::{READ_BYTES_MAX, check_mutations, mutate_texts};
-use faultline_lab::words::Language;
 use faultline_languages::{Pack, charset, compile, message_format, po};
+use faultline_scenario::words::Language;
 
 const TEXTS: [&str; 5] = [
     "msgid \"\" msgstr \"Language: sr_RS.UTF-8@latin\\ncharset=CP852\"\n\

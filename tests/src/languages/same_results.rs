@@ -5,9 +5,12 @@ use crate::support::in_language::in_language;
 use crate::support::iterations::iterations;
 use crate::support::library_scenarios::sampled_scenarios;
 use crate::support::random_commands::{apply, open};
-use faultline_lab::course::{Course, Item, ready_courses};
-use faultline_lab::results::story_result;
-use faultline_lab::{Command, Scenario, Session, authoring, link, problem, saved};
+use faultline_explain::authoring;
+use faultline_scenario::{Scenario, link};
+use faultline_session::results::story_result;
+use faultline_session::{Command, Session, saved};
+use faultline_teaching::course::{Course, Item, ready_courses};
+use faultline_teaching::problem;
 use std::fmt::Debug;
 
 const TAGS: [&str; 2] = ["es", "zh-Hans"];
@@ -91,13 +94,19 @@ fn a_draft_fits_its_settings_in_any_language_and_wording() {
 #[test]
 fn a_title_that_faultline_gives_is_stored_in_english_and_shown_translated() {
     let titles = || {
-        let code = faultline_lab::code::scenario(faultline_lab::code::Workload::Echo, "");
-        let all =
-            [link::decode("p=raft&scene=none"), faultline_lab::diagram::scenario("A: a"), code];
+        let code = faultline_guests::code::scenario(faultline_foreign::Workload::Echo, "");
+        let all = [
+            link::decode("p=raft&scene=none"),
+            faultline_scenario::diagram::scenario("A: a"),
+            code,
+        ];
         all.map(|scenario| scenario.expect("it is sound").title)
     };
     assert_same("titles", titles);
     for title in titles() {
-        assert!(in_language("es", || faultline_lab::words::translated(&title) != title), "{title}");
+        assert!(
+            in_language("es", || faultline_scenario::words::translated(&title) != title),
+            "{title}"
+        );
     }
 }

@@ -2,15 +2,17 @@
 
 use crate::support::in_language::in_language;
 use crate::support::random_commands::open;
-use faultline_lab::course::{Item, ready_courses};
+use faultline_kernel::{Span, Time};
 use faultline_lab::drawing::Theme;
 use faultline_lab::film::{Film, FilmPart, FilmProgress};
 use faultline_lab::handout::Handout;
-use faultline_lab::results::story_result;
-use faultline_lab::words::{self, Language};
-use faultline_lab::{Span, Time, describe, library_scenario, markup};
 use faultline_languages::po::Entry;
 use faultline_languages::{CHINESE, Pack, SPANISH, compile, english, message_format, story};
+use faultline_scenario::words::{self, Language};
+use faultline_scenario::{library_scenario, markup};
+use faultline_session::describe;
+use faultline_session::results::story_result;
+use faultline_teaching::course::{Item, ready_courses};
 use std::collections::BTreeMap;
 
 fn packs() -> [Pack<'static>; 2] {
@@ -104,7 +106,7 @@ fn terms_that_are_easily_confused_keep_their_own_translations() {
 #[test]
 fn the_names_of_a_script_are_translated_together_or_not_at_all() {
     let names = |script| {
-        let scenario = faultline_lab::script::play(script).into_scenario().expect("it plays");
+        let scenario = faultline_scenario::script::play(script).into_scenario().expect("it plays");
         in_language("es", || describe::node_names(open(&scenario).timeline()))
     };
     assert_eq!(names("rpc client Shop, server Bank"), ["Tienda", "Banco"]);
@@ -193,7 +195,7 @@ fn a_translated_copy_of_a_story_earns_the_same_points() {
 
 #[test]
 fn an_answer_may_be_typed_with_the_abbreviations_of_textbooks() {
-    let kind = faultline_lab::problem::Kind::named("chord-lookup").expect("it is there");
+    let kind = faultline_teaching::problem::Kind::named("chord-lookup").expect("it is there");
     in_language("zh-Hans", || {
         let problem = kind.problem(1).expect("it has variants");
         let shown: Vec<String> = problem.parts.iter().map(|it| it.shape.show(&it.right)).collect();
@@ -206,7 +208,7 @@ fn an_answer_may_be_typed_with_the_abbreviations_of_textbooks() {
 #[test]
 fn colours_that_are_values_are_translated_and_chinese_words_get_no_spaces() {
     let scenario = library_scenario("paxos", "two-phases").expect("it is there");
-    let run = || faultline_lab::HeadlessRun::of(&scenario, Time::ZERO).expect("it runs");
+    let run = || faultline_session::HeadlessRun::of(&scenario, Time::ZERO).expect("it runs");
     let told = in_language("zh-Hans", || run().transcript());
     assert!(told.contains("蓝色") && !told.contains("blue") && !told.contains(" 蓝色"), "{told}");
 }

@@ -7,8 +7,9 @@ use crate::support::library_scenarios::scenarios;
 use crate::support::random_commands::open;
 use crate::support::reading::at_step;
 use faultline_kernel::NodeId;
-use faultline_lab::picture::{Colour, Mark, Paint, Picture, Point, Rect, Shape, Subject};
-use faultline_lab::{Scenario, describe, script};
+use faultline_picture::{Colour, Mark, Paint, Picture, Point, Rect, Shape, Subject};
+use faultline_scenario::{Scenario, script};
+use faultline_session::describe;
 
 /// A label that is further from an arrow cannot be taken for its words.
 const REACH: f32 = 120.0;

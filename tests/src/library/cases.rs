@@ -5,7 +5,9 @@
 //! [`Demands`].
 
 use crate::support::folders::paths_in;
-use faultline_lab::{HeadlessRun, Scenario, ScenarioFile, client_history, protocols};
+use faultline_analysis::client_history;
+use faultline_scenario::{Scenario, ScenarioFile, protocols};
+use faultline_session::HeadlessRun;
 use serde::Deserialize;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -96,7 +98,7 @@ fn all_folders_of_cases_are_named_after_protocols() {
 #[test]
 #[cfg(not(feature = "selection"))]
 fn a_wrong_outcome_is_noticed() {
-    let scenario = faultline_lab::link::decode("p=echo").expect("the protocol is there");
+    let scenario = faultline_scenario::link::decode("p=echo").expect("the protocol is there");
     let count = |demands| faults(&scenario, &demands).len();
     let one = |text: &str| vec![text.to_owned()];
     assert_eq!(count(Demands { says: one("n1"), ..Demands::default() }), 0);

@@ -2,8 +2,8 @@
 //! the knob.
 
 use crate::support::random_commands::open;
-use faultline_lab::settings::{self, Setting};
-use faultline_lab::{Scenario, ScenarioFile, choices, link, protocols, read_knob};
+use faultline_explain::settings::{self, Setting};
+use faultline_scenario::{Scenario, ScenarioFile, choices, link, protocols, read_knob};
 use std::fs;
 use std::path::Path;
 

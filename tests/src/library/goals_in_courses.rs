@@ -5,10 +5,12 @@ use super::pictures::go_to;
 use super::receipts::{forged, grade, receipt};
 use super::tasks::apply;
 use crate::support::random_commands::open;
+use faultline_explain::playground;
+use faultline_explain::settings::{self, Setting};
 use faultline_kernel::{NodeId, Time};
-use faultline_lab::course::{COMPACT_CHARS_MAX, Course, CourseFile, Item, ItemKind, Progress};
-use faultline_lab::settings::{self, Setting};
-use faultline_lab::{Command, Input, Session, library_scenario, playground};
+use faultline_scenario::{Input, library_scenario};
+use faultline_session::{Command, Session};
+use faultline_teaching::course::{COMPACT_CHARS_MAX, Course, CourseFile, Item, ItemKind, Progress};
 use serde_json::{Value, json};
 
 const KEY: &str = "goal/raft/two-leaders";

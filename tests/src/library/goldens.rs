@@ -5,8 +5,9 @@
 //! understand.
 
 use crate::support::library_scenarios::{DEFAULT_END, all, golden_path, scenarios, swarms};
-use faultline_lab::swarm::SwarmRun;
-use faultline_lab::{HeadlessRun, Scenario, protocols};
+use faultline_analysis::swarm::SwarmRun;
+use faultline_scenario::{Scenario, protocols};
+use faultline_session::HeadlessRun;
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::{env, fs};

@@ -3,9 +3,10 @@
 
 use crate::parallel::first_number;
 use crate::support::iterations::{IS_FULL, all_iterations, print_result};
+use faultline_analysis::chaos::random_scenario;
 use faultline_kernel::Time;
-use faultline_lab::chaos::random_scenario;
-use faultline_lab::{HeadlessRun, Scenario, link, protocols};
+use faultline_scenario::{Scenario, link, protocols};
+use faultline_session::HeadlessRun;
 use faultline_sim::EventKind;
 
 /// As far as the terminal plays them.

@@ -6,11 +6,13 @@ use crate::parallel::for_each_on_all_cores;
 use crate::support::iterations::all_iterations;
 use crate::support::library_scenarios::scenarios;
 use crate::support::random_commands::{apply, open, random_input, sandbox};
+use faultline_explain::playground::{self, Follower};
 use faultline_kernel::{KeyedRng, NodeId, RngPurpose};
-use faultline_lab::picture::animation::{Animator, SPEED_MAX, Whereabouts, whereabouts};
-use faultline_lab::picture::{Figures, Picture, Point, Subject, partition};
-use faultline_lab::playground::{self, Follower};
-use faultline_lab::{Command, DisplayState, Input, Scenario, Session, describe, protocols};
+use faultline_picture::animation::{Animator, SPEED_MAX, Whereabouts, whereabouts};
+use faultline_picture::{Picture, Point, Subject, partition};
+use faultline_scenario::{Input, Scenario, protocols};
+use faultline_session::picture::Figures;
+use faultline_session::{Command, DisplayState, Session, describe};
 
 const FRAME_SECONDS: f32 = 0.06;
 /// How many frames follow each action, and how many the animator may need to come to rest.

@@ -4,8 +4,9 @@ use crate::parallel::on_all_cores;
 use crate::support::library_scenarios::{scenarios, without_steps};
 use crate::support::random_commands::{apply, open};
 use faultline_kernel::{NodeId, Time};
-use faultline_lab::picture::{Colour, Mark, Paint, Picture, Point, Rect, Shape, Subject};
-use faultline_lab::{Command, DisplayState, Pointer, Scenario, Session, describe, words};
+use faultline_picture::{Colour, Mark, Paint, Picture, Point, Rect, Shape, Subject};
+use faultline_scenario::{Pointer, Scenario, words};
+use faultline_session::{Command, DisplayState, Session, describe};
 
 const LAPTOP: Point = Point::new(900.0, 520.0);
 pub(super) const STAGES: [Point; 3] = [LAPTOP, Point::new(660.0, 400.0), Point::new(390.0, 480.0)];
@@ -280,7 +281,7 @@ fn flaws_of_story(id: &str, scenario: &Scenario) -> Vec<String> {
 /// What is displayed to a reader who pauses at this moment: a playground points at its subtitle.
 pub(crate) fn pointing(session: &Session) -> DisplayState {
     let mut display = DisplayState::default();
-    faultline_lab::playground::point_at_narration(session, &mut display);
+    faultline_explain::playground::point_at_narration(session, &mut display);
     display
 }
 
@@ -297,7 +298,7 @@ fn the_picture_of_every_step_can_be_read_in_three_sizes() {
 
 /// The picture of a story of the library on a laptop.
 pub(super) fn picture_at(protocol: &str, story: &str, time_us: u64) -> Picture {
-    let scenario = faultline_lab::library_scenario(protocol, story).expect("it is there");
+    let scenario = faultline_scenario::library_scenario(protocol, story).expect("it is there");
     let mut session = without_story(&scenario);
     go_to(&mut session, Time(time_us));
     describe::picture(&session, LAPTOP)
@@ -351,7 +352,7 @@ mod contents {
 
     #[test]
     fn the_answer_to_a_question_is_as_quiet_as_the_nearest_step_and_has_none_of_its_words() {
-        let scenario = faultline_lab::library_scenario("pbft", "prepared-survives");
+        let scenario = faultline_scenario::library_scenario("pbft", "prepared-survives");
         let scenario = scenario.expect("it is there");
         let (time, _) = stops(&scenario).into_iter().find(|it| it.1.is_none()).expect("it asks");
         let mut session = open(&scenario);

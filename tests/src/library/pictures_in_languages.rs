@@ -5,8 +5,9 @@ use crate::parallel::for_each_on_all_cores;
 use crate::support::in_language::{LONGER, in_language};
 use crate::support::library_scenarios::sampled_scenarios;
 use crate::support::random_commands::open;
-use faultline_lab::picture::{Picture, Subject};
-use faultline_lab::{Pointer, Scenario, describe, words};
+use faultline_picture::{Picture, Subject};
+use faultline_scenario::{Pointer, Scenario, words};
+use faultline_session::describe;
 
 /// Words of a step that are not there, and targets that are not there.
 fn pointer_flaws(picture: &Picture, pointer: &Pointer) -> Vec<String> {

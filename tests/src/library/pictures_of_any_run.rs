@@ -4,11 +4,12 @@
 use super::pictures::{go_to, outlines, texts};
 use crate::parallel::for_each_on_all_cores;
 use crate::support::iterations::{in_turn, iterations};
+use faultline_analysis::chaos::ExtremeRun;
 use faultline_kernel::Time;
-use faultline_lab::chaos::ExtremeRun;
-use faultline_lab::picture::Figures;
-use faultline_lab::picture::{Point, Shape};
-use faultline_lab::{DisplayState, Input, Scenario, Session, describe, protocols, saved};
+use faultline_picture::{Point, Shape};
+use faultline_scenario::{Input, Scenario, protocols};
+use faultline_session::picture::Figures;
+use faultline_session::{DisplayState, Session, describe, saved};
 use std::collections::BTreeSet;
 
 const STAGES: [Point; 2] = [Point::new(900.0, 520.0), Point::new(280.0, 200.0)];

@@ -3,8 +3,9 @@
 use super::pictures;
 use super::tours::STAGE;
 use crate::support::reading::at_step;
-use faultline_lab::picture::{Colour, Shape};
-use faultline_lab::{describe, script};
+use faultline_picture::{Colour, Shape};
+use faultline_scenario::script;
+use faultline_session::describe;
 
 /// The texts in the picture after these lines, which semicolons separate.
 fn shown(lines: &str) -> String {

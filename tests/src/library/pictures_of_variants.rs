@@ -6,8 +6,9 @@ use crate::parallel::for_each_on_all_cores;
 use crate::support::library_scenarios::sampled_scenarios;
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
-use faultline_lab::picture::{Picture, Subject};
-use faultline_lab::{DisplayState, Scenario, Session, describe};
+use faultline_picture::{Picture, Subject};
+use faultline_scenario::Scenario;
+use faultline_session::{DisplayState, Session, describe};
 use serde_json::{Value, json};
 
 /// The keys of a story that are about its telling.
@@ -115,7 +116,7 @@ fn flaws_of(variant: &Variant) -> Vec<String> {
         let required = describe::subject(&session, &DisplayState::default()).required;
         let is_down = |node: &NodeId| {
             describe::scene(session.timeline()).nodes[node.index()].condition
-                != faultline_lab::Condition::Up
+                != faultline_sim::Condition::Up
         };
         if let Some(node) = variant.crashed.filter(|node| !required.contains(node) && is_down(node))
         {

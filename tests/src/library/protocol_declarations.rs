@@ -3,9 +3,10 @@
 use crate::parallel::for_each_on_all_cores;
 use crate::support::library_scenarios::{DEFAULT_END, sampled_scenarios, scenarios};
 use crate::support::random_commands::open;
+use faultline_analysis::chaos::chaos;
 use faultline_kernel::{Knob, ProtocolInfo, RoleShape, Time, Value};
-use faultline_lab::chaos::chaos;
-use faultline_lab::{Command, HeadlessRun, Scenario, describe, library, protocols, words};
+use faultline_scenario::{Scenario, library, protocols, words};
+use faultline_session::{Command, HeadlessRun, describe};
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
@@ -219,7 +220,7 @@ fn ids_are_unique_and_what_sabotage_breaks_is_a_property() {
 fn no_two_metrics_of_a_protocol_have_the_same_name() {
     for (about, _) in protocols() {
         let mut names = BTreeSet::new();
-        for metric in faultline_lab::metrics::metrics(about.id) {
+        for metric in faultline_analysis::metrics::metrics(about.id) {
             assert!(names.insert(metric.name()), "{} has two metrics {}", about.id, metric.id);
         }
         assert!(names.contains("Given up"), "the common metrics are among them");
@@ -230,10 +231,10 @@ fn no_two_metrics_of_a_protocol_have_the_same_name() {
 #[cfg(not(feature = "selection"))]
 fn supervisors_that_give_up_are_counted_apart_from_clients_that_do() {
     let scenario =
-        faultline_lab::library_scenario("supervision", "up-the-tree").expect("it exists");
+        faultline_scenario::library_scenario("supervision", "up-the-tree").expect("it exists");
     let wanted = ["given_up", "supervisors_given_up"].map(str::to_owned);
     let measured =
-        faultline_lab::metrics::measure(&scenario, DEFAULT_END, &wanted).expect("it runs");
+        faultline_analysis::metrics::measure(&scenario, DEFAULT_END, &wanted).expect("it runs");
     assert_eq!(wanted.map(|id| measured[&id]), [Some(0.0), Some(3.0)], "n2 twice, then n1");
 }
 
@@ -256,5 +257,5 @@ fn every_scenario_file_of_a_protocol_is_in_the_library() {
             assert!(!row.title.is_empty() && !row.summary.is_empty(), "{}", row.id);
         }
     }
-    faultline_lab::default_scenario().expect("there is a default scenario");
+    faultline_scenario::default_scenario().expect("there is a default scenario");
 }

@@ -1,10 +1,11 @@
 //! The random search as the page asks it: on the reader's settings, with a rule switched off.
 
 use crate::support::random_commands::open;
-use faultline_lab::random_question::{FoundRun, RandomQuestion};
-use faultline_lab::settings::Setting;
-use faultline_lab::violation_search::SearchState;
-use faultline_lab::{Scenario, describe, link};
+use faultline_analysis::random_question::{FoundRun, RandomQuestion};
+use faultline_analysis::violation_search::SearchState;
+use faultline_explain::settings::Setting;
+use faultline_scenario::{Scenario, link};
+use faultline_session::describe;
 
 #[test]
 fn a_search_that_is_stopped_while_it_shortens_a_run_still_reports_that_run() {

@@ -2,7 +2,10 @@
 
 use super::stories_in_motion::story;
 use crate::support::random_commands::open;
-use faultline_lab::{NodeId, Scenario, describe, link, protocols, request_form, saved};
+use faultline_explain::request_form;
+use faultline_kernel::NodeId;
+use faultline_scenario::{Scenario, link, protocols};
+use faultline_session::{describe, saved};
 
 #[test]
 fn a_link_with_an_impossible_size_has_a_nearest_one_in_its_own_protocol() {

@@ -6,9 +6,10 @@ use crate::parallel::on_all_cores;
 use crate::support::library_scenarios::scenarios;
 use crate::support::random_commands::open;
 use faultline_kernel::{Span, Time};
-use faultline_lab::course::{Course, Grade, Gradebook, Item, Progress, Receipt, Solution};
-use faultline_lab::results::story_result;
-use faultline_lab::{Command, Input, Scenario, Session, StoryPhase, Tempo, saved};
+use faultline_scenario::{Input, Scenario};
+use faultline_session::results::story_result;
+use faultline_session::{Command, Session, StoryPhase, Tempo, saved};
+use faultline_teaching::course::{Course, Grade, Gradebook, Item, Progress, Receipt, Solution};
 use serde_json::{Value, json};
 
 pub(super) fn course_of(scenario: &Scenario) -> Course {
@@ -161,8 +162,8 @@ fn a_story_with_a_task_keeps_its_key_and_its_points_in_the_link_of_a_reader() {
         let mut session = open(&Scenario { open_us: Some(Time::ZERO), ..scenario });
         session.tell_story();
         apply(&mut session, Command::Intervene(Input::Hold { on: false }));
-        let link =
-            faultline_lab::link::decode(&saved::fragment(session.timeline())).expect("it is sound");
+        let link = faultline_scenario::link::decode(&saved::fragment(session.timeline()))
+            .expect("it is sound");
         assert_eq!(Item::story_or_own(link.clone()).as_ref(), Ok(&item), "{id}");
         let result = story_result::of_session(&open(&link)).expect("it has a story");
         assert_eq!((&result.key, result.max()), (&id, item.points()));

@@ -7,14 +7,13 @@ use crate::support::iterations::iterations;
 use crate::support::library_scenarios::scenarios;
 use crate::support::random_commands;
 use crate::support::random_commands::{open, settle};
+use faultline_explain::playground::{self, SentenceRow};
+use faultline_explain::why;
 use faultline_kernel::{KeyedRng, NodeId, RngPurpose, Span, Value};
-use faultline_lab::picture::{
-    Colour, Explanation, Figures, Paint, Picture, Point, Rect, Shape, Subject,
-};
-use faultline_lab::playground::{self, SentenceRow};
-use faultline_lab::{
-    Command, DisplayState, Input, Session, describe, library_scenario, protocols, why,
-};
+use faultline_picture::{Colour, Explanation, Paint, Picture, Point, Rect, Shape, Subject};
+use faultline_scenario::{Input, library_scenario, protocols};
+use faultline_session::picture::Figures;
+use faultline_session::{Command, DisplayState, Session, describe};
 
 /// The stages of a desktop, a frame of 700 pixels and a phone.
 const STAGES: [Point; 3] =

@@ -1,7 +1,10 @@
 //! At time zero, while the nodes start one by one, only a real crash is shown as one.
 
 use crate::support::random_commands::{apply, open};
-use faultline_lab::{Command, Condition, Input, NodeId, Scenario, Session, Time, describe};
+use faultline_kernel::{NodeId, Time};
+use faultline_scenario::{Input, Scenario};
+use faultline_session::{Command, Session, describe};
+use faultline_sim::Condition;
 
 fn crashed(session: &Session) -> Vec<NodeId> {
     let nodes = describe::scene(session.timeline()).nodes.into_iter();

@@ -1,10 +1,9 @@
 //! Every story of the library can be read to its end, and keeps to the rules for stories.
 
-use faultline_lab::swarm::SwarmSession;
-use faultline_lab::{
-    Command, LibraryRow, Scenario, Session, StoryPhase, StoryView, Tempo, Time, library,
-    library_scenario, link,
-};
+use faultline_analysis::swarm::SwarmSession;
+use faultline_kernel::Time;
+use faultline_scenario::{LibraryRow, Scenario, library, library_scenario, link};
+use faultline_session::{Command, Session, StoryPhase, StoryView, Tempo};
 
 /// The longest step, in words: about twenty seconds of reading.
 const WORDS_MAX: usize = 60;

@@ -1,11 +1,11 @@
 //! While a story plays, its text is true of the picture, and there is time to read it.
 
 use crate::support::random_commands::{apply, open};
+use faultline_kernel::Time;
 use faultline_lab::drawing::Theme;
 use faultline_lab::film::{Film, FilmPart, FilmProgress};
-use faultline_lab::{
-    Command, DisplayState, Session, StoryPhase, Tempo, Time, describe, link, saved,
-};
+use faultline_scenario::link;
+use faultline_session::{Command, DisplayState, Session, StoryPhase, Tempo, describe, saved};
 
 /// A story of the library that is told.
 pub(super) fn story(protocol: &str, rest_of_link: &str) -> Session {
@@ -32,7 +32,7 @@ fn a_film_has_only_the_texts_of_its_author() {
     let scenario = saved::scenario_at_moment(session.timeline());
     let mut film = Film::begin(&scenario, FilmPart::FromHere, Theme::Light).expect("it opens");
     let next = scenario.steps.iter().find(|step| step.at_us.0 > 56_000).expect("it goes on");
-    let (opening, mut captioned) = (&faultline_lab::markup::plain(&next.text)[..16], 0);
+    let (opening, mut captioned) = (&faultline_scenario::markup::plain(&next.text)[..16], 0);
     loop {
         match film.next_frame().expect("it goes on") {
             FilmProgress::Frame(svg, _) => {
@@ -52,7 +52,7 @@ fn the_status_line_of_a_step_is_not_about_a_disk_that_is_not_drawn() {
     let mut session = story("commit", "blocked");
     let first = session.story().view().expect("it is told").moments[0];
     apply(&mut session, Command::RunTo(first));
-    let is_about_disk = |row: faultline_lab::EventRow| row.text.contains("finished writing");
+    let is_about_disk = |row: faultline_scenario::EventRow| row.text.contains("finished writing");
     assert!(
         describe::sentence(&session).is_some_and(is_about_disk),
         "hosts still get the last event"

@@ -5,9 +5,9 @@ use crate::parallel::on_all_cores;
 use crate::support::library_scenarios::scenarios;
 use crate::support::random_commands::{open, settle};
 use faultline_kernel::{Span, Time};
-use faultline_lab::{
-    Command, Scenario, ScheduledInput, Session, TaskState, TaskView, Tempo, describe, saved,
-};
+use faultline_scenario::Scenario;
+use faultline_session::{Command, Session, TaskState, TaskView, Tempo, describe, saved};
+use faultline_sim::ScheduledInput;
 use serde::Deserialize;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -159,7 +159,8 @@ fn every_task_is_passed_by_its_solution_alone() {
 #[test]
 #[cfg(not(feature = "selection"))]
 fn a_partition_does_not_answer_how_many_servers_can_crash() {
-    let scenario = faultline_lab::library_scenario("raft", "first-leader").expect("it is there");
+    let scenario =
+        faultline_scenario::library_scenario("raft", "first-leader").expect("it is there");
     let (task, _) = outcome(&scenario, &[json!({ "do": "cut", "groups": [["n4"]] })]);
     assert_eq!(task.state, TaskState::Failed);
     assert!(task.explanation.contains("does not allow this: The network splits"), "{task:?}");

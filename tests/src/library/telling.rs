@@ -2,10 +2,12 @@
 
 use super::stories_in_motion::story;
 use crate::support::random_commands::apply;
-use faultline_lab::captions::{ReaderState, Telling};
+use faultline_kernel::NodeId;
 use faultline_lab::drawing::Theme;
 use faultline_lab::film::{FRAME_MS, Film, FilmPart, FilmProgress};
-use faultline_lab::{Command, Input, NodeId, Session, script};
+use faultline_scenario::{Input, script};
+use faultline_session::captions::{ReaderState, Telling};
+use faultline_session::{Command, Session};
 
 fn telling(session: &mut Session) -> Telling {
     while session.work(10_000) {}

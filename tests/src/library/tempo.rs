@@ -4,11 +4,13 @@
 use super::pictures::{STAGES, go_to, texts};
 use crate::support::iterations::print_result;
 use crate::support::random_commands::{apply, open, sandbox};
+use faultline_explain::playground::{self, Follower};
 use faultline_kernel::{NodeId, Span};
-use faultline_lab::picture::animation::{Animator, Whereabouts, whereabouts};
-use faultline_lab::picture::{Figures, Picture, Subject};
-use faultline_lab::playground::{self, Follower};
-use faultline_lab::{Command, DisplayState, Input, Session, describe};
+use faultline_picture::animation::{Animator, Whereabouts, whereabouts};
+use faultline_picture::{Picture, Subject};
+use faultline_scenario::Input;
+use faultline_session::picture::Figures;
+use faultline_session::{Command, DisplayState, Session, describe};
 
 const FRAME_SECONDS: f32 = 1.0 / 60.0;
 /// A piece that has gone so many pixels has clearly moved.

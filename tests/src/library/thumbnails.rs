@@ -3,8 +3,8 @@
 //! files anew.
 
 use faultline_lab::drawing::{DASHES, FAINT_OPACITY, Still, Style, Theme};
-use faultline_lab::picture::{Colour, Mark, Paint, Point, Rect, Shape, Subject};
-use faultline_lab::{Scenario, library, library_scenario};
+use faultline_picture::{Colour, Mark, Paint, Point, Rect, Shape, Subject};
+use faultline_scenario::{Scenario, library, library_scenario};
 use serde::Deserialize;
 use std::path::Path;
 use std::{env, fs};

@@ -4,10 +4,11 @@
 use super::tours::{STAGE, chapters, scripts, tours};
 use crate::support::random_commands::settle;
 use crate::support::reading::{at_step, intervene, state, watch};
-use faultline_lab::authoring::input_kind;
-use faultline_lab::moves::{self, Reaction};
-use faultline_lab::picture::{Point, Subject};
-use faultline_lab::{Command, Input, Scenario, Session, TaskState, describe, open_task, script};
+use faultline_picture::{Point, Subject};
+use faultline_scenario::scenario::story::task_rules::input_kind;
+use faultline_scenario::{Input, Scenario, script};
+use faultline_session::moves::{self, Reaction};
+use faultline_session::{Command, Session, TaskState, describe, open_task};
 
 const PHONE: Point = Point::new(390.0, 420.0);
 const RANDOM_ATTEMPTS: u64 = if cfg!(feature = "full") { 60 } else { 2 };

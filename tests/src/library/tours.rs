@@ -4,10 +4,12 @@ use super::pictures::{self, outlines};
 use crate::support::folders::paths_in;
 use crate::support::in_language::in_language;
 use crate::support::reading::at_step;
-use faultline_lab::picture::{Point, Shape};
-use faultline_lab::problem::Kind;
-use faultline_lab::{Command, HeadlessRun, NodeId, Scenario, Session, describe, script, words};
+use faultline_kernel::NodeId;
 use faultline_languages::english;
+use faultline_picture::{Point, Shape};
+use faultline_scenario::{Scenario, script, words};
+use faultline_session::{Command, HeadlessRun, Session, describe};
+use faultline_teaching::problem::Kind;
 use serde::Deserialize;
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
@@ -63,7 +65,8 @@ pub(super) fn tours() -> Vec<String> {
 pub(super) fn scripts(id: &str) -> Vec<Scenario> {
     let play = |file: &PathBuf| {
         let played = script::play(&fs::read_to_string(file).unwrap());
-        if let Some(remark) = played.remarks.iter().find(|it| it.kind != script::RemarkKind::Holds)
+        if let Some(remark) =
+            played.remarks.iter().find(|it| it.kind != faultline_script::RemarkKind::Holds)
         {
             return Err(format!("{}: {remark}", file.display()));
         }

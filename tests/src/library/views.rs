@@ -2,8 +2,10 @@
 
 use crate::support::library_scenarios::scenarios;
 use faultline_kernel::{NodeId, Protocol, Time};
-use faultline_lab::picture::{Figures, Point, Subject};
-use faultline_lab::{Command, DisplayState, Input, Scenario, Session, describe};
+use faultline_picture::{Point, Subject};
+use faultline_scenario::{Input, Scenario};
+use faultline_session::picture::Figures;
+use faultline_session::{Command, DisplayState, Session, describe};
 use faultline_sim::Party;
 
 use super::pictures::go_to;

@@ -3,13 +3,13 @@
 use super::tours::{STAGE, scripts, tours};
 use crate::support::random_commands::{open, settle};
 use crate::support::reading::{at_step, intervene, state};
-use faultline_lab::captions::{ReaderState, Telling};
-use faultline_lab::playground::{self, Tone};
-use faultline_lab::{
-    Command, Condition, Input, NodeId, Scenario, Session, TaskState, Tempo, Time, describe, link,
-    saved, script,
-};
-use faultline_sim::{MessageScope, Override, ScheduledInput};
+use faultline_explain::playground;
+use faultline_kernel::playground::Tone;
+use faultline_kernel::{NodeId, Time};
+use faultline_scenario::{Input, Scenario, link, script};
+use faultline_session::captions::{ReaderState, Telling};
+use faultline_session::{Command, Session, TaskState, Tempo, describe, saved};
+use faultline_sim::{Condition, MessageScope, Override, ScheduledInput};
 use serde_json::{Value, json};
 
 const N1: NodeId = NodeId(0);
@@ -284,7 +284,7 @@ fn network_at(session: &mut Session, millis: u64) -> String {
 
 #[test]
 fn the_partition_of_a_story_comes_and_heals_and_only_the_readers_cuts_stay() {
-    let story = faultline_lab::library_scenario("raft", "two-sides").unwrap();
+    let story = faultline_scenario::library_scenario("raft", "two-sides").unwrap();
     let heal_link = Input::HealLink { from: node(4), to: node(5), both: true };
     for (step, moves, during, afterwards) in [
         (0, vec![cut_link(4, 5, true)], "12|345 4>5 5>4", "4>5 5>4"),
@@ -330,7 +330,7 @@ fn the_links_that_a_script_has_cut_heal_beside_the_readers_cuts() {
     let story = planned("raft/sandbox", "cut n1 from n2", by_heal);
     let mut session = at_step(&story, 1);
     intervene(&mut session, wall("3"));
-    let inputs = faultline_lab::moves::end_partition(&session);
+    let inputs = faultline_session::moves::end_partition(&session);
     apply(&mut session, Command::InterveneAll(inputs));
     assert_eq!([200, 400].map(|millis| network_at(&mut session, millis)), ["1>2 2>1", ""]);
 }

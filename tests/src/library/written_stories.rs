@@ -6,9 +6,9 @@ use super::tasks::{at_task, attempt, attempts, flaws, with_task};
 use crate::parallel::on_all_cores;
 use crate::support::library_scenarios::scenarios;
 use crate::support::random_commands::open;
-use faultline_lab::results::story_result;
 use faultline_lab::writing::{WrittenDown, write_down};
-use faultline_lab::{Scenario, script};
+use faultline_scenario::{Scenario, script};
+use faultline_session::results::story_result;
 use serde_json::{Value, json};
 
 fn written(story: &Scenario) -> Result<WrittenDown, String> {
@@ -105,8 +105,9 @@ fn every_task_keeps_its_verdicts_and_its_receipts() {
 
 #[test]
 fn a_task_that_stays_inside_from_can_be_solved() {
-    let story = faultline_lab::library_scenario("raft", "leader-cut-off").expect("it is there");
-    let text = format!("from {}", faultline_lab::link::encode_json(&story.to_json()));
+    let story =
+        faultline_scenario::library_scenario("raft", "leader-cut-off").expect("it is there");
+    let text = format!("from {}", faultline_scenario::link::encode_json(&story.to_json()));
     let found = flaws(&played(&text).expect("it plays"), &attempts()["raft/leader-cut-off"]);
     assert!(found.is_empty(), "{found:?}");
 }
@@ -122,10 +123,12 @@ fn drafts_in(record: &Value) -> Vec<Scenario> {
         let draft = serde_json::from_value(stored.get("draft").unwrap_or(&stored).clone());
         let run = match stored["run"].as_str().filter(|_| stored["draft"].is_object()) {
             Some(run) => Scenario::from_json(run),
-            None => faultline_lab::link::decode(given["fragment"].as_str().expect("an address")),
+            None => {
+                faultline_scenario::link::decode(given["fragment"].as_str().expect("an address"))
+            }
         };
         let opened =
-            faultline_lab::authoring::open_draft(run.expect("a run"), &draft.expect("a draft"));
+            faultline_explain::authoring::open_draft(run.expect("a run"), &draft.expect("a draft"));
         opened.expect("it opens").scenario
     };
     entries.filter(|(key, _)| is_draft(key)).map(story).collect()
@@ -149,7 +152,7 @@ fn the_drafts_of_every_release_are_written_down_whole() {
 #[test]
 fn rare_parts_are_written_or_named_as_lacking() {
     let mut story =
-        json!(faultline_lab::library_scenario("raft", "first-leader").expect("it is there"));
+        json!(faultline_scenario::library_scenario("raft", "first-leader").expect("it is there"));
     let never = json!({ "at_us": 0, "role": "follower", "nodes": 1_000_000 });
     let vote = json!({ "at_us": 9_000, "node": "n1", "field": "voted-for", "value": "n2" });
     let answers = json!([{ "text": "Only if", "if": vote }, { "text": "No", "if": never }]);

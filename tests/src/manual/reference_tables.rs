@@ -3,9 +3,10 @@
 use super::pages::{blocks, pages, read};
 use super::sources::{constants, number, source_of, strings};
 use super::tables::{code_in, names, row, rows_under, set, tables, tables_under};
-use faultline_lab::course::{CourseFile, Progress, Solution, ready_courses};
-use faultline_lab::results::story_result;
-use faultline_lab::{Session, link, playground};
+use faultline_scenario::link;
+use faultline_session::Session;
+use faultline_session::results::story_result;
+use faultline_teaching::course::{CourseFile, Progress, Solution, ready_courses};
 use faultline_wasm::frame_message::FRAME_FEATURES;
 use faultline_wasm::host_message::{self, HostFieldValue, MessageToHost};
 use faultline_wasm::host_message_handler::{self as handler, FEATURES};
@@ -28,7 +29,8 @@ fn every_option_of_the_address_is_listed() {
 fn every_key_of_the_fragment_is_listed() {
     let listed = rows_under(EMBEDDING, "Keys of the fragment");
     assert_eq!(names(&listed), set(link::PARAMETERS.iter().chain(link::PAGE_PARAMETERS)));
-    let scenes = [playground::STARTS, &[link::NO_SCENE]].concat();
+    let scenes =
+        [faultline_scenario::catalogue::protocol_catalogue::STARTS, &[link::NO_SCENE]].concat();
     assert!(set(scenes).is_subset(&set(code_in(&row(&listed, "scene")[1]))));
 }
 
@@ -110,7 +112,7 @@ fn every_message_that_only_a_frame_has_is_listed() {
     };
     assert_eq!(names(from_host), set(FRAME_FEATURES));
     // These are values of JavaScript, which cannot be made here.
-    let source = read("crates/wasm/src/frame_message.rs");
+    let source = read("crates/embedding/wasm/src/frame_message.rs");
     let sent = source.split("message(\"").skip(1).filter_map(|it| it.split('"').next());
     assert_eq!(names(to_host), set(sent));
 }

@@ -1,8 +1,9 @@
 //! The scenarios of the manual and of `examples/` open, play, and meet their expectations.
 
 use super::pages::{blocks, pages, read};
-use faultline_lab::swarm::SwarmRun;
-use faultline_lab::{HeadlessRun, Scenario, ScenarioFile};
+use faultline_analysis::swarm::SwarmRun;
+use faultline_scenario::{Scenario, ScenarioFile};
+use faultline_session::HeadlessRun;
 
 /// The pages whose blocks of TOML and JSON are all scenarios, or parts of one.
 const PAGES: [&str; 2] = ["docs/scenarios.md", "docs/stories.md"];
@@ -11,7 +12,7 @@ const PAGES: [&str; 2] = ["docs/scenarios.md", "docs/stories.md"];
 const HEAD: &str = "format = 1\nprotocol = \"raft\"\nversion = 3\nseed = 1\n";
 
 /// Opens a scenario, or a part of one in TOML.
-pub(super) fn open(text: &str) -> Result<Scenario, faultline_lab::Error> {
+pub(super) fn open(text: &str) -> Result<Scenario, faultline_scenario::Error> {
     let head = if text.contains("protocol") { "" } else { HEAD };
     ScenarioFile::from_bytes([head, text].concat().as_bytes())?.scenario()
 }
@@ -44,12 +45,12 @@ fn every_scenario_in_the_manual_plays() {
 #[test]
 #[cfg(feature = "full")]
 fn every_scenario_among_the_examples_plays() {
-    use faultline_lab::course::FileKind;
+    use faultline_teaching::course::FileKind;
     let mut files = super::pages::paths_in("examples");
     files.retain(|path| path.ends_with(".toml") || path.ends_with(".json"));
     files.retain(|path| FileKind::of(read(path).as_bytes()) != FileKind::Course);
     assert!(!files.is_empty());
-    faultline_lab::code::set_host_of_thread(faultline_engine::host());
+    faultline_code::set_host_of_thread(faultline_engine::host());
     files.iter().for_each(|path| assert_plays(path, &read(path)));
 }
 

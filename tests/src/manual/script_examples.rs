@@ -2,7 +2,9 @@
 
 use super::generated::assert_current;
 use super::pages::{blocks, in_repo, pages, paths_in};
-use faultline_lab::{HeadlessRun, Time, script};
+use faultline_kernel::Time;
+use faultline_scenario::script;
+use faultline_session::HeadlessRun;
 
 #[test]
 fn every_script_in_the_manual_holds_without_a_warning() {
@@ -11,7 +13,7 @@ fn every_script_in_the_manual_holds_without_a_warning() {
     assert!(all.len() > 5);
     for block in all {
         let mut remarks = script::play(&block.text).remarks;
-        remarks.retain(|remark| remark.kind != script::RemarkKind::Holds);
+        remarks.retain(|remark| remark.kind != faultline_script::RemarkKind::Holds);
         assert_eq!(remarks, [], "{}", block.place);
     }
 }
@@ -46,8 +48,8 @@ fn every_example_gives_the_run_that_it_gave_before() {
 #[test]
 fn the_starts_of_playgrounds_never_change() {
     let mut lines = Vec::new();
-    for (about, _) in faultline_lab::protocols() {
-        for start in faultline_lab::playground::STARTS {
+    for (about, _) in faultline_scenario::protocols() {
+        for start in faultline_scenario::catalogue::protocol_catalogue::STARTS {
             let name = format!("{}/{start}", about.id);
             let Some(scenario) = script::play(&format!("from {name}")).scenario else { continue };
             let mut keys = serde_json::to_value(&scenario).expect("it is JSON");

@@ -2,12 +2,12 @@
 
 use super::pages::{in_repo, paths_in, read};
 
-/// The text of all Rust files of a crate. The lab includes the crates that it re-exports, and the
-/// page its options.
+/// The text of all Rust files of a crate. The page includes its options.
 pub(super) fn source_of(name: &str) -> String {
     match name {
-        "web" => text_under("web/src") + &read("crates/wasm/src/view_options.rs"),
-        _ => text_under(&format!("crates/{name}/src")),
+        "web" => text_under("web/src") + &read("crates/embedding/wasm/src/view_options.rs"),
+        "cli" => text_under("crates/cli/src"),
+        _ => paths_in("crates").iter().map(|it| text_under(&format!("{it}/{name}/src"))).collect(),
     }
 }
 

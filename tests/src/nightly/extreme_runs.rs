@@ -3,8 +3,8 @@
 //! many.
 
 use crate::parallel::on_all_cores;
-use faultline_lab::Scenario;
-use faultline_lab::chaos::{ExtremeRun, Finding};
+use faultline_analysis::chaos::{ExtremeRun, Finding};
+use faultline_scenario::Scenario;
 use std::fmt;
 use std::panic::{self, AssertUnwindSafe};
 
@@ -42,7 +42,7 @@ pub struct ProtocolCounts {
 #[must_use]
 pub fn play(protocol: &'static str, first: u64, seeds: u64) -> ProtocolCounts {
     let beginnings = [format!("p={protocol}"), format!("p={protocol}&scene=none")].map(|link| {
-        let scenario = faultline_lab::link::decode(&link).expect("the protocol is there");
+        let scenario = faultline_scenario::link::decode(&link).expect("the protocol is there");
         (link, scenario)
     });
     let run_seed = |number| {
@@ -97,7 +97,7 @@ mod tests {
     use super::*;
     use crate::support::iterations::iterations;
     use faultline_kernel::{NodeId, Protocol, ProtocolConfig};
-    use faultline_lab::{protocols, words};
+    use faultline_scenario::{protocols, words};
 
     #[test]
     fn every_protocol_keeps_its_promises_in_extreme_runs() {

@@ -4,8 +4,10 @@
 use crate::parallel::on_all_cores;
 use crate::support::chaos_scenarios::{self, CLUSTER_SIZES, UNTIL};
 use crate::support::run_outcome::{count_notes, fault, has_leader_at_end, serves_after_faults};
-use faultline_lab::chaos::with_clients;
-use faultline_lab::{HeadlessRun, Scenario, client_history};
+use faultline_analysis::chaos::with_clients;
+use faultline_analysis::client_history;
+use faultline_scenario::Scenario;
+use faultline_session::HeadlessRun;
 use faultline_sim::EventKind;
 use std::fmt;
 use std::time::Duration;

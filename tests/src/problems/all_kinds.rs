@@ -2,9 +2,9 @@
 
 use super::harness::golden_file;
 use crate::support::folders::paths_in;
-use faultline_lab::export_text::xml_text;
-use faultline_lab::picture::Subject;
-use faultline_lab::problem::{
+use faultline_picture::Subject;
+use faultline_scenario::export_text::xml_text;
+use faultline_teaching::problem::{
     Exam, Given, Kind, Paper, graded_seed, kinds, kinds_for_concept, kinds_in_all_versions,
     practice_number,
 };
@@ -37,7 +37,7 @@ fn every_kind_is_offered_by_its_concepts_and_listed_in_the_manual() {
         assert!(manual.contains(&format!("| `{}` |", kind.id)), "{} is not listed", kind.id);
         assert!(!kind.concepts.is_empty(), "{}", kind.id);
         for concept in kind.concepts {
-            let file = repository.join(format!("crates/concepts/texts/{concept}.toml"));
+            let file = repository.join(format!("crates/teaching/concepts/texts/{concept}.toml"));
             assert!(file.exists(), "{}: there is no concept {concept}", kind.id);
             assert!(kinds_for_concept(concept).contains(&(kind.id, kind.title())));
         }

@@ -5,9 +5,10 @@
 
 use crate::support::iterations::IS_FULL;
 use faultline_kernel::Digest;
-use faultline_lab::picture::Point;
-use faultline_lab::problem::{Answer, Given, Kind, Problem, graded_seed};
-use faultline_lab::{Command, Scenario, Session, describe};
+use faultline_picture::Point;
+use faultline_scenario::Scenario;
+use faultline_session::{Command, Session, describe};
+use faultline_teaching::problem::{Answer, Given, Kind, Problem, graded_seed};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;

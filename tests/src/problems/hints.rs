@@ -1,6 +1,6 @@
 //! The hints after wrong answers. The harness checks that every part of every kind has one.
 
-use faultline_lab::problem::{Answer, Item, Kind, Part};
+use faultline_teaching::problem::{Answer, Item, Kind, Part};
 
 /// The hint for an answer to a problem that has these parts.
 fn hint(parts: &[Part], answer: &str) -> String {

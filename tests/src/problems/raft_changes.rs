@@ -4,10 +4,11 @@ use super::harness::check_kind;
 use super::instance::{items, word};
 use crate::explore::changed_rules::EXPECTED;
 use crate::support::run_outcome::violations;
-use faultline_lab::ask::changes::Verdict;
-use faultline_lab::problem::Kind;
-use faultline_lab::{HeadlessRun, Scenario};
+use faultline_ask::changes::Verdict;
+use faultline_scenario::Scenario;
+use faultline_session::HeadlessRun;
 use faultline_sim::EventKind;
+use faultline_teaching::problem::Kind;
 use std::collections::BTreeMap;
 
 fn outcome(change: &str) -> &'static str {

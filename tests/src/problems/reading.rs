@@ -1,7 +1,7 @@
 //! Answers are read as people type them, and what is unclear is refused instead of guessed.
 
 use crate::support::in_language::in_language;
-use faultline_lab::problem::{ANSWER_CHARS_MAX, Item, Kind, Part, Shape, kinds};
+use faultline_teaching::problem::{ANSWER_CHARS_MAX, Item, Kind, Part, Shape, kinds};
 
 fn servers() -> Vec<Item> {
     [1, 2, 3, 12].map(|number| Item::new(format!("n{number}"), format!("S{number}"))).into()

@@ -2,8 +2,9 @@
 //! All times are in milliseconds, and periods are listed from the lowest id up.
 
 use faultline_kernel::{KeyedRng, NodeId, RngPurpose, Time, Value};
-use faultline_lab::{HeadlessRun, Input, Scenario, ScheduledInput};
-use faultline_sim::EventKind;
+use faultline_scenario::{Input, Scenario};
+use faultline_session::HeadlessRun;
+use faultline_sim::{EventKind, ScheduledInput};
 
 const FRAME: u64 = 20;
 /// For so long a frame can join an arbitration. In the paper this is the time of one bit.
@@ -84,7 +85,8 @@ fn the_bound_is_reached_when_all_units_begin_together() {
 
 #[test]
 fn without_priorities_the_brake_waits_too_long() {
-    let mut scenario = faultline_lab::library_scenario("canbus", "lowest-id").expect("it exists");
+    let mut scenario =
+        faultline_scenario::library_scenario("canbus", "lowest-id").expect("it exists");
     scenario.config.insert("first_come".to_owned(), 1);
     let run = HeadlessRun::of(&scenario, Time(240_000)).expect("it runs");
     let violations = run.log().iter_from(0).filter(|record| record.kind() == EventKind::Broken);

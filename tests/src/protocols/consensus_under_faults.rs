@@ -10,9 +10,11 @@ use crate::support::library_scenarios::scenarios;
 use crate::support::run_outcome::{
     count_notes, failure_link, fault, has_leader_at_end, serves_after_faults, violations,
 };
+use faultline_analysis::Shrinker;
+use faultline_analysis::chaos::{ALL_FAULTS, RAPID_FAULTS, chaos, chaos_with};
 use faultline_kernel::{Knob, ProtocolInfo, Span, Time};
-use faultline_lab::chaos::{ALL_FAULTS, RAPID_FAULTS, chaos, chaos_with};
-use faultline_lab::{HeadlessRun, Scenario, Shrinker, link, protocols};
+use faultline_scenario::{Scenario, link, protocols};
+use faultline_session::HeadlessRun;
 use faultline_sim::Workload;
 
 /// How many seeds each size of cluster is run under; `FAULTLINE_SEEDS` asks for more.

@@ -2,9 +2,10 @@
 
 use crate::parallel::on_all_cores;
 use crate::support::iterations::print_result;
+use faultline_analysis::metrics::measure;
 use faultline_kernel::{NodeId, Time};
-use faultline_lab::metrics::measure;
-use faultline_lab::{HeadlessRun, Input, Scenario};
+use faultline_scenario::{Input, Scenario};
+use faultline_session::HeadlessRun;
 use faultline_sim::{EventKind, Record, ScheduledInput};
 
 /// A group with the usual period, and nothing else.

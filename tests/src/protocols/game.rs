@@ -1,7 +1,8 @@
 //! The players agree with the server once their moves stop.
 
-use faultline_kernel::{KeyedRng, NodeView, RngPurpose, Value};
-use faultline_lab::{HeadlessRun, Scenario, Time};
+use faultline_kernel::{KeyedRng, NodeView, RngPurpose, Time, Value};
+use faultline_scenario::Scenario;
+use faultline_session::HeadlessRun;
 use serde_json::json;
 
 /// Whether all screens show the server's world one round trip after the last of 60 random moves.

@@ -4,9 +4,10 @@ use crate::parallel::on_all_cores;
 use crate::protocols::consensus_under_faults::{record_run, seed_count};
 use crate::support::chaos_scenarios::{FAULTS_END, UNTIL};
 use crate::support::run_outcome::failure_link;
+use faultline_analysis::chaos::{ALL_FAULTS, Fault, FaultMix, RAPID_FAULTS, chaos_with};
 use faultline_kernel::{Field, NodeId, NodeView, Span, SpanRange, Time, Value};
-use faultline_lab::chaos::{ALL_FAULTS, Fault, FaultMix, RAPID_FAULTS, chaos_with};
-use faultline_lab::{HeadlessRun, Input, Scenario};
+use faultline_scenario::{Input, Scenario};
+use faultline_session::HeadlessRun;
 use faultline_sim::{ScheduledInput, Workload};
 
 /// Eight sites that compare often, with clients that write and delete until shortly before

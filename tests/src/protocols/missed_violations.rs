@@ -1,8 +1,10 @@
 //! The properties of consensus find a violation also after lost disks, snapshots and earlier
 //! violations, and blame no other property for it.
 
-use faultline_lab::script::{self, RemarkKind};
-use faultline_lab::{HeadlessRun, Time};
+use faultline_kernel::Time;
+use faultline_scenario::script;
+use faultline_script::RemarkKind;
+use faultline_session::HeadlessRun;
 use faultline_sim::EventKind;
 
 /// Plays a script whose expectations hold, and checks which properties it violates.

@@ -1,7 +1,8 @@
 //! How many circuits an observer links.
 
-use faultline_lab::metrics::measure;
-use faultline_lab::{Scenario, Time};
+use faultline_analysis::metrics::measure;
+use faultline_kernel::Time;
+use faultline_scenario::Scenario;
 use serde_json::json;
 
 #[test]

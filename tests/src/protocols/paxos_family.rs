@@ -3,11 +3,11 @@
 
 use crate::parallel::{first_number, on_all_cores};
 use crate::support::iterations::{all_iterations, iterations, print_result};
-use faultline_kernel::{KeyedRng, RngPurpose, Span, Time};
-use faultline_lab::chaos::{ALL_FAULTS, RAPID_FAULTS, chaos_with, with_clients};
-use faultline_lab::{
-    BrokenProperty, Error, HeadlessRun, Input, NodeId, Scenario, client_history, link,
-};
+use faultline_analysis::chaos::{ALL_FAULTS, RAPID_FAULTS, chaos_with, with_clients};
+use faultline_analysis::client_history;
+use faultline_kernel::{KeyedRng, NodeId, RngPurpose, Span, Time};
+use faultline_scenario::{Error, Input, Scenario, link};
+use faultline_session::{BrokenProperty, HeadlessRun};
 use faultline_sim::{EventKind, ScheduledInput, Workload};
 
 /// Faults for three seconds; after that, and after the last requests of chaos, there is time for

@@ -3,9 +3,11 @@
 
 use crate::parallel::on_all_cores;
 use crate::support::iterations::{iterations, print_result};
+use faultline_analysis::chaos::{ALL_FAULTS, RAPID_FAULTS, chaos_with, with_clients};
+use faultline_analysis::client_history;
 use faultline_kernel::{NodeId, Span, Time};
-use faultline_lab::chaos::{ALL_FAULTS, RAPID_FAULTS, chaos_with, with_clients};
-use faultline_lab::{HeadlessRun, Input, Scenario, client_history, link};
+use faultline_scenario::{Input, Scenario, link};
+use faultline_session::HeadlessRun;
 use faultline_sim::ScheduledInput;
 use serde_json::json;
 

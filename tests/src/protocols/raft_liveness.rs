@@ -3,9 +3,10 @@
 
 use crate::parallel::on_all_cores;
 use crate::support::iterations::{iterations, print_result};
+use faultline_analysis::chaos::{ALL_FAULTS, RAPID_FAULTS, chaos_with, random_scenario};
 use faultline_kernel::{KeyedRng, NodeId, RngPurpose, Span, Time};
-use faultline_lab::chaos::{ALL_FAULTS, RAPID_FAULTS, chaos_with, random_scenario};
-use faultline_lab::{HeadlessRun, Scenario, library_scenario, link};
+use faultline_scenario::{Scenario, library_scenario, link};
+use faultline_session::HeadlessRun;
 use faultline_sim::{EventKind, Log, Record, Workload};
 use serde_json::json;
 

@@ -3,9 +3,11 @@
 use crate::parallel::on_all_cores;
 use crate::support::iterations::{all_iterations, print_result};
 use crate::support::run_outcome::{failure_link, violations};
+use faultline_analysis::chaos::{ALL_FAULTS, RAPID_FAULTS, chaos_with, with_clients};
+use faultline_analysis::client_history;
 use faultline_kernel::{OpKind, Operation, Outcome, Time, Value};
-use faultline_lab::chaos::{ALL_FAULTS, RAPID_FAULTS, chaos_with, with_clients};
-use faultline_lab::{HeadlessRun, Input, Scenario, client_history};
+use faultline_scenario::{Input, Scenario};
+use faultline_session::HeadlessRun;
 use faultline_sim::{ClientEvent, ScheduledInput};
 use std::collections::BTreeMap;
 

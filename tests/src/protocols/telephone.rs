@@ -1,9 +1,10 @@
 //! The share of calls that a cell blocks, against Erlang's B formula.
 
 use crate::parallel::on_all_cores;
+use faultline_analysis::metrics::measure;
 use faultline_kernel::{EXPONENTIAL_DRAWS, KeyedRng, NodeId, RngPurpose, Span, Time, exponential};
-use faultline_lab::metrics::measure;
-use faultline_lab::{Input, Scenario, ScheduledInput};
+use faultline_scenario::{Input, Scenario};
+use faultline_sim::ScheduledInput;
 
 const RUNS: u64 = 10;
 const CALLS: u32 = 4_000;

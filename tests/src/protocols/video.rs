@@ -4,8 +4,9 @@
 use crate::support::iterations::iterations;
 use crate::support::run_outcome::count_notes;
 use faultline_kernel::{KeyedRng, RngPurpose, Time};
-use faultline_lab::{Bandwidth, HeadlessRun, Scenario, ScheduledInput};
-use faultline_sim::Input;
+use faultline_scenario::Scenario;
+use faultline_session::HeadlessRun;
+use faultline_sim::{Bandwidth, Input, ScheduledInput};
 
 const END: Time = Time(120_000_000);
 /// Just enough for a chunk of 500 kbit and its request in a second.

@@ -1,7 +1,8 @@
 //! How many queries are slow, against Dean and Barroso, "The tail at scale", 2013.
 
-use faultline_lab::metrics::measure;
-use faultline_lab::{Scenario, Time};
+use faultline_analysis::metrics::measure;
+use faultline_kernel::Time;
+use faultline_scenario::Scenario;
 use serde_json::json;
 
 /// The slow results and the hedged requests per query, with 100 shards that are slow once in 100.

@@ -4,8 +4,11 @@ use crate::commands::{call, without_sentences};
 use crate::event_digests::{Checksum, events, played};
 use crate::records::{Observed, Topic, number, text};
 use crate::scenarios::{all, end_of, is_large_swarm};
-use faultline_lab::chaos::{random_scenario, with_clients};
-use faultline_lab::{Scenario, Time, link, listing, metrics, protocols};
+use faultline_analysis::chaos::{random_scenario, with_clients};
+use faultline_analysis::metrics;
+use faultline_kernel::Time;
+use faultline_lab::listing;
+use faultline_scenario::{Scenario, link, protocols};
 use serde_json::{Map, Value, json};
 use std::path::Path;
 use std::sync::OnceLock;
@@ -97,7 +100,7 @@ fn metric_inputs(_: &Path) -> Vec<(String, Value)> {
 fn measured(_: &Path, given: &Value) -> Observed {
     static LISTED: OnceLock<Vec<faultline_lab::ProtocolListing>> = OnceLock::new();
     let (protocol, id) = text(given, "id").split_once('/').ok_or("an id has two parts")?;
-    let scenario = faultline_lab::library_scenario(protocol, id)?;
+    let scenario = faultline_scenario::library_scenario(protocol, id)?;
     let listed = LISTED.get_or_init(listing).iter().find(|it| it.id == protocol);
     let listed = listed.ok_or("the protocol is gone")?;
     let swarm = listed.swarm.as_ref().filter(|_| scenario.is_swarm());

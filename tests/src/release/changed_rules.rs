@@ -5,9 +5,10 @@
 use crate::event_digests::{events, played};
 use crate::records::{Observed, Topic, text, texts};
 use crate::scenarios::outcome_of_link;
-use faultline_lab::ask::changes::{self, Change, Inquiry};
-use faultline_lab::chaos::random_scenario;
-use faultline_lab::{Scenario, Time, link};
+use faultline_analysis::chaos::random_scenario;
+use faultline_ask::changes::{self, Change, Inquiry};
+use faultline_kernel::Time;
+use faultline_scenario::{Scenario, link};
 use serde_json::{Value, json};
 use std::path::Path;
 

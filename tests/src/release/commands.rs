@@ -1,7 +1,7 @@
 //! The command line: flags, exit codes, files that are read and written, keys and values of JSON.
 
 use crate::records::{Observed, Topic, at_least, file_names, text};
-use faultline_lab::link;
+use faultline_scenario::link;
 use serde_json::{Value, json};
 use std::io::{self, BufRead, BufReader, Write};
 use std::path::{Path, PathBuf};

@@ -4,8 +4,8 @@
 
 use crate::records::{Observed, Topic, text};
 use crate::sessions::opened;
-use faultline_lab::compare::{ChartRow, Choice, Comparison};
-use faultline_lab::link;
+use faultline_analysis::compare::{ChartRow, Choice, Comparison};
+use faultline_scenario::link;
 use serde_json::{Map, Value, json};
 use std::fs;
 use std::path::Path;

@@ -6,7 +6,9 @@
 use crate::records::Topic;
 use crate::scripts::{input, observe};
 use crate::sessions::opened;
-use faultline_lab::{Error, Exporter, describe, script};
+use faultline_lab::Exporter;
+use faultline_scenario::{Error, script};
+use faultline_session::describe;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::path::Path;

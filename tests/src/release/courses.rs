@@ -3,7 +3,7 @@
 use crate::commands::without_sentences;
 use crate::records::{Observed, Topic, at_least, file_names, text};
 use faultline_concepts::compile_concepts;
-use faultline_lab::course::{Course, CourseFile, Gradebook, Item, Progress, Receipt};
+use faultline_teaching::course::{Course, CourseFile, Gradebook, Item, Progress, Receipt};
 use serde_json::{Value, json};
 use std::fs;
 use std::path::Path;

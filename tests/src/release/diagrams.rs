@@ -3,8 +3,8 @@
 
 use crate::records::{Observed, Topic, file_names, text, texts};
 use crate::scenarios::outcome_of_link;
-use faultline_lab::diagram::{Clock, Diagram};
-use faultline_lab::{Error, ScenarioFile, link};
+use faultline_scenario::diagram::{Clock, Diagram};
+use faultline_scenario::{Error, ScenarioFile, link};
 use serde_json::{Value, json};
 use std::fs;
 use std::path::Path;

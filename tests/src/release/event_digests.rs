@@ -2,8 +2,11 @@
 //! notes: a release may add notes and keys, and reword anything.
 
 use crate::records::Observed;
-use faultline_lab::swarm::SwarmRun;
-use faultline_lab::{Exporter, HeadlessRun, Scenario, Time};
+use faultline_analysis::swarm::SwarmRun;
+use faultline_kernel::Time;
+use faultline_lab::Exporter;
+use faultline_scenario::Scenario;
+use faultline_session::HeadlessRun;
 use faultline_sim::{EventKind, Record};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -52,7 +55,7 @@ impl Checksum {
 pub(crate) fn played(
     scenario: &Scenario,
     until: Time,
-) -> Result<HeadlessRun, faultline_lab::Error> {
+) -> Result<HeadlessRun, faultline_scenario::Error> {
     let mut run = HeadlessRun::begin(scenario, true)?;
     run.play_until(until);
     Ok(run)

@@ -3,9 +3,12 @@
 
 use crate::records::text;
 use crate::sessions::{execute, go_to, opened};
-use faultline_lab::course::{AssignmentCheck, Course, CourseFile, Progress, Receipt, StudentId};
-use faultline_lab::results::story_result;
-use faultline_lab::{Command, Scenario, Session, TaskState, Tempo, script};
+use faultline_scenario::{Scenario, script};
+use faultline_session::results::story_result;
+use faultline_session::{Command, Session, TaskState, Tempo};
+use faultline_teaching::course::{
+    AssignmentCheck, Course, CourseFile, Progress, Receipt, StudentId,
+};
 use serde_json::Value;
 use std::error::Error;
 use std::fs;

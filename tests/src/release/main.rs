@@ -1,7 +1,6 @@
 //! What a release offered is still offered: links, files, commands and JSON.
 //!
-//! `tests/release/README.md` says what is recorded and how. This program uses only public items, so
-//! that it also compiles in a checkout of the latest recorded release.
+//! `tests/release/README.md` says what is recorded and how.
 
 mod catalogue;
 mod changed_rules;

@@ -4,9 +4,10 @@
 //! Today a picture does not say what a step has found. That is read from the marks of the pointer:
 //! an outline lies around a thing, and a line that is pointed at is drawn a second time.
 
-use faultline_lab::picture::{Colour, Mark, Paint, Picture, Point, Rect, Shape, Subject};
-use faultline_lab::words::{self, TextArgument};
-use faultline_lab::{NodeId, Session, Time, describe};
+use faultline_kernel::{NodeId, Time};
+use faultline_picture::{Colour, Mark, Paint, Picture, Point, Rect, Shape, Subject};
+use faultline_scenario::words::{self, TextArgument};
+use faultline_session::{Session, describe};
 use serde_json::{Map, Value};
 use std::collections::BTreeSet;
 

@@ -3,11 +3,14 @@
 use crate::event_digests::{events, played};
 use crate::records::{Observed, Topic, at_least, number, text};
 use crate::sessions::{execute, go_to, opened};
-use faultline_lab::course::{Course, CourseFile, Gradebook, Item, Progress, Receipt};
-use faultline_lab::playground::{self, STARTS, goals_of};
-use faultline_lab::{
-    Command, NodeId, ScheduledInput, Session, Span, Time, link, protocols, saved, settings,
-};
+use faultline_explain::playground::{self, goals_of};
+use faultline_explain::settings;
+use faultline_kernel::{NodeId, Span, Time};
+use faultline_scenario::catalogue::protocol_catalogue::STARTS;
+use faultline_scenario::{link, protocols};
+use faultline_session::{Command, Session, saved};
+use faultline_sim::ScheduledInput;
+use faultline_teaching::course::{Course, CourseFile, Gradebook, Item, Progress, Receipt};
 use serde_json::{Value, json};
 use std::error::Error;
 use std::fs;

@@ -2,8 +2,8 @@
 //! the variants that the code of an exam gives.
 
 use crate::records::{Observed, Topic, number, text, texts};
-use faultline_lab::export_text::xml_text;
-use faultline_lab::problem::{
+use faultline_scenario::export_text::xml_text;
+use faultline_teaching::problem::{
     Exam, Kind, PRACTICE_NUMBER_MAX, Paper, Part, Problem, Shape, graded_seed, kinds,
 };
 use serde_json::{Value, json};

@@ -3,8 +3,11 @@
 
 use crate::event_digests::{Checksum, events};
 use crate::records::{Observed, Topic, file_names, number, text};
-use faultline_lab::code::{self, Exercise, Finding};
-use faultline_lab::{ExportedEvent, Exporter, Scenario, ScenarioFile, Session, link};
+use faultline_guests::code::{self, Exercise};
+use faultline_lab::{ExportedEvent, Exporter};
+use faultline_scenario::guests::code::findings::Finding;
+use faultline_scenario::{Scenario, ScenarioFile, link};
+use faultline_session::Session;
 use serde_json::{Value, json};
 use std::fs;
 use std::path::Path;
@@ -22,7 +25,7 @@ pub(crate) const EXERCISES: Topic =
 
 pub(crate) fn enable_engine() {
     static ENGINE: Once = Once::new();
-    ENGINE.call_once(|| code::set_host(faultline_engine::host));
+    ENGINE.call_once(|| faultline_code::set_host(faultline_engine::host));
 }
 
 fn version() -> u32 {

@@ -2,7 +2,8 @@
 
 use crate::event_digests::{events, json_values, played, slices};
 use crate::records::{Observed, Topic, number, text};
-use faultline_lab::{Scenario, Staging, Time, library, library_scenario, link};
+use faultline_kernel::Time;
+use faultline_scenario::{Scenario, Staging, library, library_scenario, link};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -16,7 +17,7 @@ pub(crate) const WHOLE_LINKS: Topic = Topic { file: "scenarios", inputs, observe
 
 /// The scenarios of the library with their ids, such as `raft/figure-7`.
 pub(crate) fn all() -> Vec<(String, Scenario)> {
-    let read = |row: faultline_lab::LibraryRow| {
+    let read = |row: faultline_scenario::LibraryRow| {
         let scenario = library_scenario(row.protocol, row.id).expect("the library is sound");
         (format!("{}/{}", row.protocol, row.id), scenario)
     };
@@ -33,7 +34,7 @@ pub(crate) fn end_of(scenario: &Scenario) -> Time {
         return LARGE_SWARM_END;
     }
     let questions = scenario.steps.iter().filter_map(|step| step.question.as_ref());
-    let times = questions.map(faultline_lab::Question::decided_at);
+    let times = questions.map(faultline_scenario::Question::decided_at);
     let times = times.chain(scenario.expect.iter().map(|expected| expected.at_us));
     times.fold(scenario.default_end(), Time::max)
 }

@@ -3,11 +3,10 @@
 use crate::event_digests::Checksum;
 use crate::records::{Observed, Topic, text};
 use crate::scenarios::{all, end_of, is_large_swarm};
-use faultline_lab::swarm::SwarmSession;
-use faultline_lab::{
-    Command, Error, EventRow, Input, NodeId, Scenario, Session, Time, choices, describe, link,
-    protocols, saved,
-};
+use faultline_analysis::swarm::SwarmSession;
+use faultline_kernel::{NodeId, Time};
+use faultline_scenario::{Error, EventRow, Input, Scenario, choices, link, protocols};
+use faultline_session::{Command, Session, describe, saved};
 use serde_json::{Value, json};
 use std::path::Path;
 

@@ -6,11 +6,10 @@ use crate::event_digests::{events, played};
 use crate::records::{Observed, Topic, file_names, text};
 use crate::scenarios::{all, end_of, is_large_swarm};
 use crate::sessions::{execute, finish, moment, opened, slice};
-use faultline_lab::swarm::SwarmSession;
-use faultline_lab::{
-    Command, Error, Input, NodeId, Scenario, ScenarioFile, Session, Time, describe, link,
-    protocols, saved,
-};
+use faultline_analysis::swarm::SwarmSession;
+use faultline_kernel::{NodeId, Time};
+use faultline_scenario::{Error, Input, Scenario, ScenarioFile, link, protocols};
+use faultline_session::{Command, Session, describe, saved};
 use serde_json::{Value, json};
 use std::fs;
 use std::path::Path;

@@ -2,8 +2,8 @@
 //! the cells and the answers, but not the runs that show them.
 
 use crate::records::{Observed, Topic, file_names, text};
-use faultline_lab::ask::{Column, Inquiry, Question, Row, Situation, Verdict};
-use faultline_lab::link;
+use faultline_ask::{Column, Inquiry, Question, Row, Situation, Verdict};
+use faultline_scenario::link;
 use serde_json::{Map, Value, json};
 use std::fs;
 use std::path::Path;

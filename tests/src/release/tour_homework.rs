@@ -3,10 +3,11 @@
 
 use crate::homework::solve;
 use crate::sessions::{execute, go_to, opened};
-use faultline_lab::course::{Course, Progress, Receipt, StoryResult};
-use faultline_lab::results::story_result;
-use faultline_lab::tour::Tour;
-use faultline_lab::{Command, Tempo, script};
+use faultline_scenario::script;
+use faultline_session::results::story_result;
+use faultline_session::{Command, Tempo};
+use faultline_teaching::course::{Course, Progress, Receipt, StoryResult};
+use faultline_teaching::tour::Tour;
 use std::error::Error;
 use std::fs;
 use std::path::Path;

@@ -4,8 +4,8 @@
 //! it earns, but not the highest score, whether an item is done, or the step of a place.
 
 use crate::records::{Observed, Topic, file_names, text, texts};
-use faultline_lab::course::{Course, CourseFile, Grade, Gradebook, Item, Progress, Receipt};
-use faultline_lab::tour::Tour;
+use faultline_teaching::course::{Course, CourseFile, Grade, Gradebook, Item, Progress, Receipt};
+use faultline_teaching::tour::Tour;
 use serde_json::{Map, Value, json};
 use std::fs;
 use std::path::Path;

@@ -3,8 +3,10 @@
 use crate::records::Topic;
 use crate::sessions::{execute, go_to, opened};
 use crate::shared_runs::observe;
-use faultline_lab::tour::Tour;
-use faultline_lab::{Command, Input, NodeId, Scenario, Session, Span, Tempo, link, saved, script};
+use faultline_kernel::{NodeId, Span};
+use faultline_scenario::{Input, Scenario, link, script};
+use faultline_session::{Command, Session, Tempo, saved};
+use faultline_teaching::tour::Tour;
 use serde_json::{Value, json};
 use std::error::Error;
 use std::path::Path;

@@ -4,11 +4,12 @@ use super::{holds, only_remark, unsolved};
 use crate::support::random_commands::{open, settle};
 use crate::support::reading::{at_step, intervene, state, watch};
 use faultline_kernel::NodeId;
-use faultline_lab::captions::Telling;
-use faultline_lab::moves::{self, Reaction};
-use faultline_lab::results::{replay_solution, story_result};
-use faultline_lab::script::RemarkKind::{Error, Fails, Warning};
-use faultline_lab::{Command, Input, Scenario, TaskState, describe, open_task, saved};
+use faultline_scenario::{Input, Scenario};
+use faultline_script::RemarkKind::{Error, Fails, Warning};
+use faultline_session::captions::Telling;
+use faultline_session::moves::{self, Reaction};
+use faultline_session::results::{replay_solution, story_result};
+use faultline_session::{Command, TaskState, describe, open_task, saved};
 
 const LEADER: &str = "raft A B C D E\nA times out\n";
 const TASK: &str = "raft A B C\nA times out\nwrite x=1\n  AppendEntries is late\ntask Stop it.\n  \
@@ -105,7 +106,7 @@ fn a_solution_is_checked_against_the_goal_and_the_rules() {
         let text = only_remark(&format!("{TASK}{lines}"), kind, line);
         assert!(text.contains(cause), "{lines}: {text}");
     }
-    let remarks = faultline_lab::script::play(&format!("{TASK}goal x=9 is committed")).remarks;
+    let remarks = faultline_scenario::script::play(&format!("{TASK}goal x=9 is committed")).remarks;
     assert_eq!(
         Vec::from_iter(remarks.iter().map(|it| (it.kind, it.line))),
         [(Warning, 5), (Fails, 10)]

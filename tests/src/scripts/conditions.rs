@@ -1,8 +1,9 @@
 //! A condition holds only if it is true, and one that cannot be checked fails either way.
 
 use super::run;
-use faultline_lab::Scenario;
-use faultline_lab::script::{self, Played, Remark, RemarkKind};
+use faultline_scenario::Scenario;
+use faultline_scenario::script::{self, Played};
+use faultline_script::{Remark, RemarkKind};
 
 const RAFT: &str = "raft A B C; A times out";
 const PAXOS: &str = "paxos proposers P Q, acceptors A B C";

@@ -3,10 +3,12 @@
 use super::every_protocol::example;
 use super::{holds, run};
 use crate::support::library_scenarios::sampled_scenarios;
-use faultline_kernel::{ProtocolInfo, Value};
-use faultline_lab::script::{self, Glossary, RemarkKind};
-use faultline_lab::words::word;
-use faultline_lab::{HeadlessRun, NodeId, Time, chaos, protocols};
+use faultline_analysis::chaos;
+use faultline_kernel::{NodeId, ProtocolInfo, Time, Value};
+use faultline_scenario::words::word;
+use faultline_scenario::{protocols, script};
+use faultline_script::{Glossary, RemarkKind};
+use faultline_session::HeadlessRun;
 use std::collections::{BTreeMap, BTreeSet};
 
 fn glossary(about: &ProtocolInfo) -> Glossary {
@@ -28,7 +30,7 @@ fn truths(start: &str, conditions: &[String]) -> Vec<Option<bool>> {
 
 /// The names of the nodes in a protocol's example.
 fn names(about: &ProtocolInfo, count: usize) -> Vec<String> {
-    let crash = |node| faultline_lab::Input::Crash { node: NodeId(node) };
+    let crash = |node| faultline_scenario::Input::Crash { node: NodeId(node) };
     let lines = (0..).take(count).map(|node| script::line_for(example(about.id), &crash(node)));
     lines.map(|line| line.expect("it is a node").replace("crash ", "")).collect()
 }

@@ -1,8 +1,9 @@
 //! The editor writes lines for any moment, and follows a change of prose without a replay.
 
 use super::holds;
-use faultline_lab::script::{self, Played};
-use faultline_lab::{Command, Session, Time};
+use faultline_kernel::Time;
+use faultline_scenario::script::{self, Played};
+use faultline_session::{Command, Session};
 
 const TIMED: &str = "from raft/sandbox\ntitle Mine\nat 300ms crash n1\n> Down.\nat 900ms\n> Later.";
 const UNTIMED: &str = "raft A B C\nA times out\n  RequestVote only to B\n> A leads.\n\

@@ -1,6 +1,7 @@
 //! A line that cannot happen is an error at that line, and a failed expectation says what is true.
 
-use faultline_lab::script::{self, RemarkKind};
+use faultline_scenario::script;
+use faultline_script::RemarkKind;
 
 const RAFT: &str = "raft A B C\nA times out\n";
 const PAXOS: &str = "paxos proposers P1 P2, acceptors A B C\n";

@@ -1,8 +1,10 @@
 //! Every protocol can be scripted.
 
 use super::{holds, run};
-use faultline_lab::script;
-use faultline_lab::{Input, NodeId, Session, protocols, request_form};
+use faultline_explain::request_form;
+use faultline_kernel::NodeId;
+use faultline_scenario::{Input, protocols, script};
+use faultline_session::Session;
 use faultline_sim::{EventKind, LossReason};
 
 pub(super) fn example(protocol: &str) -> &'static str {
@@ -42,7 +44,7 @@ fn every_declared_name_stands_for_messages_and_timers_that_exist() {
 fn every_request_of_the_form_has_a_line_that_sends_the_same() {
     for (about, _) in protocols() {
         let start = example(about.id).lines().next().expect("it has a first line");
-        let scenario = faultline_lab::Scenario::plain(about.id, 1).expect("it exists");
+        let scenario = faultline_scenario::Scenario::plain(about.id, 1).expect("it exists");
         let session = Session::open(scenario).expect("it is sound");
         for form in request_form::all(&session) {
             let (input, _) =
@@ -61,7 +63,7 @@ fn every_request_of_the_form_has_a_line_that_sends_the_same() {
     }
 }
 
-fn members(scenario: &faultline_lab::Scenario) -> usize {
+fn members(scenario: &faultline_scenario::Scenario) -> usize {
     Session::open(scenario.clone()).expect("it was accepted").timeline().nodes()
 }
 

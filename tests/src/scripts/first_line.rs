@@ -1,7 +1,7 @@
 //! The first line gives the nodes that its author meant, or says why it cannot.
 
 use super::{holds, only_remark};
-use faultline_lab::script::RemarkKind::{Error, Warning};
+use faultline_script::RemarkKind::{Error, Warning};
 use serde_json::Value;
 
 #[track_caller]

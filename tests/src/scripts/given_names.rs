@@ -2,12 +2,14 @@
 
 use crate::parallel::for_each_on_all_cores;
 use crate::support::library_scenarios::sampled_scenarios;
-use faultline_lab::lower_views::{self, TableCell};
-use faultline_lab::picture::Figures;
-use faultline_lab::picture::{Picture, Point, Shape};
-use faultline_lab::{
-    Command, DisplayState, NodeId, Scenario, Session, Time, describe, playground, protocols,
-};
+use faultline_explain::playground;
+use faultline_kernel::{NodeId, Time};
+use faultline_lab::lower_views;
+use faultline_picture::lower_views::TableCell;
+use faultline_picture::{Picture, Point, Shape};
+use faultline_scenario::{Scenario, protocols};
+use faultline_session::picture::Figures;
+use faultline_session::{Command, DisplayState, Session, describe};
 use std::collections::BTreeSet;
 
 const NAMES: [&str; 12] = [

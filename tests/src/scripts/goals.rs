@@ -3,9 +3,10 @@
 use super::{holds, only_remark, unsolved};
 use crate::parallel::on_all_cores;
 use crate::support::reading::{at_step, intervene, state, watch};
-use faultline_kernel::{KeyedRng, RngPurpose};
-use faultline_lab::script::RemarkKind::{Fails, Warning};
-use faultline_lab::{Command, Input, NodeId, Scenario, TaskState, script};
+use faultline_kernel::{KeyedRng, NodeId, RngPurpose};
+use faultline_scenario::{Input, Scenario, script};
+use faultline_script::RemarkKind::{Fails, Warning};
+use faultline_session::{Command, TaskState};
 
 const NO_LEADER: &str =
     "raft A B C\nA times out\ntask Go.\ngoal no leader\nwithin 1 move\nwithin 50ms\n";

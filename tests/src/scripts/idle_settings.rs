@@ -3,8 +3,8 @@
 use super::conditions::{complaint, holds};
 use super::run;
 use faultline_kernel::{Knob, Unit};
-use faultline_lab::script::{self, RemarkKind};
-use faultline_lab::{Scenario, protocols};
+use faultline_scenario::{Scenario, protocols, script};
+use faultline_script::RemarkKind;
 use faultline_sim::EventKind;
 
 const IDLE: &str = "makes no difference here";
@@ -107,7 +107,7 @@ fn whatever_is_declared_not_to_matter_changes_no_run_with_faults() {
                 let (start, end) =
                     (format!("{}\n{others}", about.id), faults(!needs.contains("restart")));
                 let quick = script::play(&[&*start, &line].concat());
-                let is_idle = |it: &script::Remark| {
+                let is_idle = |it: &faultline_script::Remark| {
                     it.text.starts_with(&format!("{id} {IDLE}")) && !it.text.contains("timer")
                 };
                 if !quick.remarks.iter().any(is_idle)

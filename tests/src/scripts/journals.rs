@@ -1,8 +1,8 @@
 //! The journal of a script has the events that its story turns on.
 
 use super::holds;
-use faultline_lab::HeadlessRun;
-use faultline_lab::playground::{self, Journal};
+use faultline_explain::playground::{self, Journal};
+use faultline_session::HeadlessRun;
 
 /// The journal of a script whose lines are separated by semicolons.
 #[track_caller]

@@ -5,10 +5,10 @@ use super::stories::at_step;
 use super::times::{events, execute};
 use super::{holds, only_remark};
 use crate::support::random_commands::open;
-use faultline_kernel::Span;
-use faultline_lab::script::RemarkKind;
+use faultline_kernel::{NodeId, Span, Time};
 use faultline_lab::writing::write_down;
-use faultline_lab::{Command, NodeId, Time, describe};
+use faultline_script::RemarkKind;
+use faultline_session::{Command, describe};
 use faultline_sim::{EventKind, Input};
 
 const SHOP: &str = "shop Gate Login Goods Orders Bank Store\nset workers = 1\n";

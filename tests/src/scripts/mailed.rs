@@ -1,9 +1,9 @@
 //! A script that has been through a mail is played or refused, and never replaced by its link.
 
 use super::{holds, only_remark};
-use faultline_lab::course::{CourseFile, Item};
-use faultline_lab::script::RemarkKind::{Error, Warning};
-use faultline_lab::{Scenario, ScenarioFile, link, script};
+use faultline_scenario::{Scenario, ScenarioFile, link, script};
+use faultline_script::RemarkKind::{Error, Warning};
+use faultline_teaching::course::{CourseFile, Item};
 
 fn of_file(text: &str) -> Result<Scenario, String> {
     let file = ScenarioFile::from_bytes(text.as_bytes());

@@ -3,9 +3,9 @@
 use super::{holds, run};
 use crate::support::iterations::iterations;
 use crate::support::random_script::random_script;
-use faultline_lab::{
-    Command, HeadlessRun, Input, NodeId, Session, Span, Time, describe, saved, script,
-};
+use faultline_kernel::{NodeId, Span, Time};
+use faultline_scenario::{Input, script};
+use faultline_session::{Command, HeadlessRun, Session, describe, saved};
 use faultline_sim::EventKind;
 
 fn timeouts(run: &HeadlessRun) -> usize {
@@ -53,7 +53,7 @@ fn when_the_reader_intervenes_the_timers_run_and_the_rest_of_the_script_is_left(
             .count()
     };
     assert_eq!(leaders(&session), 1, "B and C are up, and one has timed out");
-    let link = faultline_lab::link::decode(&saved::fragment(session.timeline()))
+    let link = faultline_scenario::link::decode(&saved::fragment(session.timeline()))
         .expect("the link is sound");
     assert_eq!(link.script(), scenario.script());
     let mut again = Session::open(link).expect("it was accepted");

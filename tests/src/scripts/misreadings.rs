@@ -1,8 +1,10 @@
 //! Lines that are easy to misread do what their author meant, or say what would.
 
 use super::{holds, only_remark};
-use faultline_lab::script::RemarkKind::{Error, Fails, Warning};
-use faultline_lab::{Command, NodeId, Scenario, Session, Time, describe, link, saved, script};
+use faultline_kernel::{NodeId, Time};
+use faultline_scenario::{Scenario, link, script};
+use faultline_script::RemarkKind::{Error, Fails, Warning};
+use faultline_session::{Command, Session, describe, saved};
 
 const FAILOVER: &str = "A times out\ncrash A\nB times out\nC times out\n";
 

@@ -2,10 +2,10 @@
 
 use super::{holds, only_remark};
 use crate::support::reading::{at_step, intervene, watch};
-use faultline_lab::script::{self, RemarkKind};
-use faultline_lab::{
-    Command, Input, NodeId, Scenario, Session, TaskState, describe, open_task, saved,
-};
+use faultline_kernel::NodeId;
+use faultline_scenario::{Input, Scenario, script};
+use faultline_script::RemarkKind;
+use faultline_session::{Command, Session, TaskState, describe, open_task, saved};
 
 const ACCEPTS: &str = "paxos proposers P, acceptors A B C\npropose foo at P\nAccept is late\n\
     task Keep foo from being chosen.\ngoal foo is not chosen for 100ms\nwithin 150ms\n\

@@ -88,8 +88,10 @@ mod waits;
 #[cfg(not(feature = "selection"))]
 mod whole_history;
 
-use faultline_lab::script::{self, RemarkKind};
-use faultline_lab::{HeadlessRun, Scenario, Time};
+use faultline_kernel::Time;
+use faultline_scenario::{Scenario, script};
+use faultline_script::RemarkKind;
+use faultline_session::HeadlessRun;
 
 /// The scenario of a script whose expectations hold, and that has no warning.
 #[track_caller]

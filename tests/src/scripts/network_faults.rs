@@ -1,8 +1,9 @@
 //! Duplicated, slow and reordered messages, and clocks that are off.
 
 use super::{holds, only_remark, run};
-use faultline_lab::script::RemarkKind;
-use faultline_lab::{Input, NodeId, Scenario};
+use faultline_kernel::NodeId;
+use faultline_scenario::{Input, Scenario};
+use faultline_script::RemarkKind;
 use faultline_sim::EventKind;
 
 const RAFT: &str = "raft A B C\nA times out\n";

@@ -3,11 +3,13 @@
 use super::holds;
 use crate::support::random_commands::{open, sandbox, settle};
 use crate::support::reading::{at_step, intervene, watch};
-use faultline_kernel::NodeId;
-use faultline_lab::moves::Reaction::{Complete, Partial, Wrong};
-use faultline_lab::moves::{self, Reaction};
-use faultline_lab::results::{replay_solution, story_result};
-use faultline_lab::{Command, DisplayState, Input, Session, TaskState, Time, describe, playground};
+use faultline_explain::playground;
+use faultline_kernel::{NodeId, Time};
+use faultline_scenario::Input;
+use faultline_session::moves::Reaction::{self, Complete, Partial, Wrong};
+use faultline_session::moves::{self};
+use faultline_session::results::{replay_solution, story_result};
+use faultline_session::{Command, DisplayState, Session, TaskState, describe};
 
 const LEADER: &str = "raft A B C D E\nA times out\n";
 

@@ -4,11 +4,14 @@ use super::times::{events, execute};
 use super::{holds, only_remark};
 use crate::parallel::for_each_on_all_cores;
 use crate::support::random_commands::open;
-use faultline_lab::course::CourseFile;
-use faultline_lab::playground::start_scene;
-use faultline_lab::script::{self, RemarkKind};
-use faultline_lab::{Command, Input, NodeId, Scenario, ScenarioFile, Time, saved};
-use faultline_lab::{library, library_scenario, link, protocols};
+use faultline_kernel::{NodeId, Time};
+use faultline_scenario::catalogue::protocol_catalogue::start_scene;
+use faultline_scenario::{
+    Input, Scenario, ScenarioFile, library, library_scenario, link, protocols, script,
+};
+use faultline_script::RemarkKind;
+use faultline_session::{Command, saved};
+use faultline_teaching::course::CourseFile;
 
 const SECOND: Time = Time(1_000_000);
 
@@ -163,7 +166,7 @@ fn a_mail_that_begins_with_from_opens_as_a_link() {
 
 #[test]
 fn an_error_tells_which_id_a_name_of_the_picture_has() {
-    let played = faultline_lab::script::play("from dns/sandbox\nat 10ms crash Resolver");
+    let played = faultline_scenario::script::play("from dns/sandbox\nat 10ms crash Resolver");
     let error = played.error().expect("lines go by ids").to_string();
     assert!(error.contains("n1 (Resolver)"), "{error}");
 }

@@ -2,9 +2,11 @@
 
 use super::given_names::session_at;
 use super::holds;
-use faultline_lab::metrics::measure;
-use faultline_lab::settings::{self, Setting};
-use faultline_lab::{Command, Input, NodeId, Scenario, Session, Span, Time, script};
+use faultline_analysis::metrics::measure;
+use faultline_explain::settings::{self, Setting};
+use faultline_kernel::{NodeId, Span, Time};
+use faultline_scenario::{Input, Scenario, script};
+use faultline_session::{Command, Session};
 
 fn gossip(settings: &str) -> Scenario {
     holds(&format!("gossip 30\n{settings}\nspread a rumour at n1\n8 rounds\n> The end."))

@@ -1,6 +1,7 @@
 //! The reader tells editors what each line is, and what may follow while it is typed.
 
-use faultline_lab::script::{self, Continuation, LineKind};
+use faultline_scenario::script;
+use faultline_script::{Continuation, LineKind};
 
 #[test]
 fn the_outline_has_the_kind_and_the_keywords_of_each_line() {
@@ -21,8 +22,8 @@ fn the_outline_has_the_kind_and_the_keywords_of_each_line() {
         ]
     );
     assert_eq!(script::outline("raft A B\nA crashes")[1].keywords, [1]);
-    assert_eq!(script::title(text).as_deref(), Some("Two words"));
-    assert_eq!(script::first_line(text).as_deref(), Some("raft A B button"));
+    assert_eq!(faultline_script::title(text).as_deref(), Some("Two words"));
+    assert_eq!(faultline_script::first_line(text).as_deref(), Some("raft A B button"));
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Links survive the programs that take their last characters for punctuation.
 
-use faultline_lab::{link, script};
+use faultline_scenario::{link, script};
 
 /// Each example up to each of its lines.
 fn scripts() -> impl Iterator<Item = String> {

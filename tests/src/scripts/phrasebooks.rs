@@ -1,8 +1,9 @@
 //! Every form of every phrasebook can be read, and its names stand for things that exist.
 
 use super::every_protocol::example;
-use faultline_lab::script::{self, Continuation};
-use faultline_lab::{Input, NodeId, protocols};
+use faultline_kernel::NodeId;
+use faultline_scenario::{Input, protocols, script};
+use faultline_script::Continuation;
 
 /// Each spelling of a form in its first words, with `other` for a node.
 fn spellings(form: &str, first: &str, other: &str) -> Vec<String> {

@@ -1,8 +1,8 @@
 //! Whatever plays is a script in a file too, and no other format is taken for one.
 
 use super::holds;
-use faultline_lab::course::CourseFile;
-use faultline_lab::{Scenario, ScenarioFile, script};
+use faultline_scenario::{Scenario, ScenarioFile, script};
+use faultline_teaching::course::CourseFile;
 
 fn of_file(text: &str) -> Result<Scenario, String> {
     let file = ScenarioFile::from_bytes(text.as_bytes());

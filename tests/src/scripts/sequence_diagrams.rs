@@ -2,10 +2,12 @@
 
 use super::given_names::{drawn, session_at};
 use super::holds;
+use faultline_kernel::NodeId;
 use faultline_lab::drawing::{StoryDrawing, StoryOptions, StoryViewKind, Theme};
-use faultline_lab::picture::Figures;
-use faultline_lab::picture::{Picture, Point, Rect, Shape, Subject};
-use faultline_lab::{DisplayState, HeadlessRun, NodeId, Scenario, Session, describe};
+use faultline_picture::{Picture, Point, Rect, Shape, Subject};
+use faultline_scenario::Scenario;
+use faultline_session::picture::Figures;
+use faultline_session::{DisplayState, HeadlessRun, Session, describe};
 
 const LAPTOP: Point = Point::new(900.0, 520.0);
 const PHONE: Point = Point::new(390.0, 480.0);
@@ -172,9 +174,9 @@ fn too_many_lanes_give_the_graph_and_a_sentence() {
 
 #[test]
 fn every_protocol_can_be_shown_as_a_sequence_diagram() {
-    for (about, _) in faultline_lab::protocols() {
+    for (about, _) in faultline_scenario::protocols() {
         let scenario = Scenario::plain(about.id, 1).expect("it needs nothing else");
-        let mut session = session_at(scenario, faultline_lab::Time(400_000));
+        let mut session = session_at(scenario, faultline_kernel::Time(400_000));
         session.set_view("sequence");
         for size in [PHONE, Point::new(1_400.0, 900.0)] {
             let picture = describe::picture(&session, size);
@@ -223,7 +225,7 @@ fn the_bar_of_a_leader_has_the_colour_of_its_term() {
         let is_bar =
             |it: &Shape| matches!(it, Shape::Text(_, text, ..) if text.starts_with("leader"));
         let bar = marks.into_iter().find(|mark| mark.shapes.iter().any(is_bar)).unwrap();
-        let own = format!("{:?}", faultline_lab::picture::Colour::Hue(term));
+        let own = format!("{:?}", faultline_picture::Colour::Hue(term));
         assert!(format!("{:?}", bar.shapes).contains(&own), "{:?}", bar.shapes);
     }
 }

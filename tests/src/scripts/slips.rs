@@ -2,7 +2,7 @@
 
 use super::first_line::names;
 use super::{holds, only_remark};
-use faultline_lab::script::RemarkKind::{Error, Fails, Warning};
+use faultline_script::RemarkKind::{Error, Fails, Warning};
 
 #[test]
 fn roles_need_no_comma_between_them() {

@@ -1,8 +1,9 @@
 //! Scripts say how long writes to disk take.
 
 use super::conditions::{check, complaint, holds};
-use faultline_lab::script::{self, RemarkKind};
-use faultline_lab::{Input, NodeId};
+use faultline_kernel::NodeId;
+use faultline_scenario::{Input, script};
+use faultline_script::RemarkKind;
 use faultline_sim::Override;
 
 #[test]

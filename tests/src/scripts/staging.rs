@@ -2,9 +2,10 @@
 
 use super::stories::at_step;
 use super::{holds, only_remark};
-use faultline_lab::picture::{Point, Shape, Subject};
-use faultline_lab::script::{self, RemarkKind};
-use faultline_lab::{Command, Scenario, describe, link, saved};
+use faultline_picture::{Point, Shape, Subject};
+use faultline_scenario::{Scenario, link, script};
+use faultline_script::RemarkKind;
+use faultline_session::{Command, describe, saved};
 
 const RAFT: &str = "raft A B C\nA times out\nwrite x=1\n  AppendEntries to C is lost\n";
 const SIZE: Point = Point::new(900.0, 520.0);

@@ -1,8 +1,9 @@
 //! Scripts in files, links and courses, as people really save and send them.
 
 use super::holds;
-use faultline_lab::course::CourseFile;
-use faultline_lab::{Command, Scenario, ScenarioFile, Session, link, saved, script};
+use faultline_scenario::{Scenario, ScenarioFile, link, script};
+use faultline_session::{Command, Session, saved};
+use faultline_teaching::course::CourseFile;
 
 const CLEAN: &str = "paxos proposers P1 P2, acceptors A B C
 propose foo at P1 in ballot 3.1

@@ -1,10 +1,12 @@
 //! Captions, questions and tasks become a story.
 
 use super::{holds, run};
+use faultline_kernel::NodeId;
 use faultline_lab::drawing::{Medium, steps_as_json};
-use faultline_lab::picture::Point;
-use faultline_lab::results::story_result;
-use faultline_lab::{Command, Input, NodeId, Scenario, Session, describe, script};
+use faultline_picture::Point;
+use faultline_scenario::{Input, Scenario, script};
+use faultline_session::results::story_result;
+use faultline_session::{Command, Session, describe};
 
 pub(super) fn at_step(scenario: &Scenario, step: usize) -> Session {
     let mut session = Session::open(scenario.clone()).expect("it was accepted");

@@ -2,9 +2,10 @@
 
 use super::{holds, only_remark, unsolved};
 use faultline_kernel::NodeId;
-use faultline_lab::results::story_result;
-use faultline_lab::script::{self, Continuation, LineKind, RemarkKind};
-use faultline_lab::{Scenario, Session};
+use faultline_scenario::{Scenario, script};
+use faultline_script::{Continuation, LineKind, RemarkKind};
+use faultline_session::Session;
+use faultline_session::results::story_result;
 use serde_json::json;
 
 const QUESTION: &str = "raft A B C\n> Nobody leads.\nask Who wins?\n";

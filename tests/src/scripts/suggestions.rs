@@ -1,7 +1,8 @@
 //! An error shows the nearest valid line, and completion offers the words that can follow.
 
 use super::only_remark;
-use faultline_lab::script::{self, RemarkKind};
+use faultline_scenario::script;
+use faultline_script::RemarkKind;
 
 const RAFT: &str = "raft A B C\nA times out\n";
 const PAXOS: &str = "paxos proposers P1 P2, acceptors A B C\n";
@@ -46,7 +47,7 @@ fn every_protocol_has_a_line_to_show_even_for_nonsense() {
         let error = only_remark(&[&start, "frob the quux"].concat(), RemarkKind::Error, 2);
         let (_, nearest) = error.split_once("The nearest valid line is “").expect(&error);
         let continuation = script::continuation(&start, nearest.trim_end_matches('”'));
-        assert_eq!(continuation, script::Continuation::OptionalWords, "{name}: {error}");
+        assert_eq!(continuation, faultline_script::Continuation::OptionalWords, "{name}: {error}");
     }
 }
 

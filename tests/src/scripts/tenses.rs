@@ -1,7 +1,7 @@
 //! A condition is about now, about any time so far, or about the latest request, as its English is.
 
 use super::conditions::{check, complaint, holds};
-use faultline_lab::script::RemarkKind;
+use faultline_script::RemarkKind;
 
 const RAFT: &str = "raft A B C; A times out";
 const PAXOS: &str = "paxos proposers P Q, acceptors A B C";

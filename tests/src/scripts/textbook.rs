@@ -1,7 +1,7 @@
 //! The words of a whole course: the actor comes first, and conditions are about data.
 
 use super::{holds, only_remark};
-use faultline_lab::script::RemarkKind::{Error, Fails};
+use faultline_script::RemarkKind::{Error, Fails};
 
 /// Checks conditions at the end of a script. Each list is separated by `;`.
 #[track_caller]

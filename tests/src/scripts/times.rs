@@ -6,8 +6,10 @@ use crate::support::iterations::iterations;
 use crate::support::random_commands::open;
 use crate::support::random_script::random_script;
 use crate::support::random_timed_script::random_timed_script;
-use faultline_lab::script::{self, RemarkKind};
-use faultline_lab::{Command, HeadlessRun, Input, NodeId, Scenario, Session, Time, saved};
+use faultline_kernel::{NodeId, Time};
+use faultline_scenario::{Input, Scenario, script};
+use faultline_script::RemarkKind;
+use faultline_session::{Command, HeadlessRun, Session, saved};
 use faultline_sim::EventKind;
 
 const ELECTION: &str = "raft A B C\nA times out\n";
@@ -146,5 +148,5 @@ fn an_editor_knows_the_words_of_timed_lines() {
     let offers = |above, start, it: &str| script::suggestions(above, start).contains(&it.into());
     assert!(offers(text, "at 2s cr", "crash") && !offers(text, "at 2s e", "expect"));
     assert!(offers("", "from ra", "raft/sandbox"));
-    assert_eq!(script::continuation("", "from ra"), script::Continuation::RequiredWords);
+    assert_eq!(script::continuation("", "from ra"), faultline_script::Continuation::RequiredWords);
 }

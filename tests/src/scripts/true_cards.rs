@@ -2,9 +2,9 @@
 
 use super::given_names::drawn;
 use super::true_pictures::{assert_shows, end_of};
-use faultline_lab::describe;
 use faultline_lab::drawing::STAGE_SIZE;
-use faultline_lab::picture::{Colour, Shape, Subject};
+use faultline_picture::{Colour, Shape, Subject};
+use faultline_session::describe;
 
 /// The colours of the lines and outlines of some marks at the end of a script.
 fn line_colours(lines: &str, is_wanted: fn(Subject) -> bool) -> Vec<Colour> {

@@ -2,9 +2,11 @@
 
 use super::given_names::{drawn, session_at};
 use super::holds;
+use faultline_explain::playground;
 use faultline_lab::drawing::STAGE_SIZE;
-use faultline_lab::picture::{Colour, Figures, Shape, Subject};
-use faultline_lab::{DisplayState, Session, describe, playground};
+use faultline_picture::{Colour, Shape, Subject};
+use faultline_session::picture::Figures;
+use faultline_session::{DisplayState, Session, describe};
 
 /// The end of a script, whose lines are separated by semicolons, as a playground shows it.
 #[track_caller]

@@ -3,9 +3,11 @@
 use super::given_names::{drawn, session_at};
 use super::holds;
 use crate::support::reading::{self, intervene, watch};
+use faultline_kernel::NodeId;
 use faultline_lab::drawing::{StoryDrawing, StoryOptions, Theme};
-use faultline_lab::picture::{Colour, Paint, Picture, Point, Shape, Subject};
-use faultline_lab::{Input, NodeId, Scenario, Session, describe};
+use faultline_picture::{Colour, Paint, Picture, Point, Shape, Subject};
+use faultline_scenario::{Input, Scenario};
+use faultline_session::{Session, describe};
 
 const STAGE: Point = Point::new(840.0, 500.0);
 const MARKER_WAITS: &str = "chandy-lamport P Q;Q sends 7 to P;  money is late;P starts a snapshot";

@@ -3,12 +3,13 @@
 use super::given_names::{all_texts, drawn, session_at};
 use super::true_pictures::{assert_shows, end_of};
 use super::{holds, run};
-use faultline_kernel::Value;
+use faultline_analysis::metrics::measure;
+use faultline_kernel::{Time, Value};
 use faultline_lab::drawing::STAGE_SIZE;
-use faultline_lab::metrics::measure;
-use faultline_lab::picture::Figures;
-use faultline_lab::{DisplayState, Scenario, Session, Time, describe, library_scenario};
 use faultline_protocols::balancer::Policy;
+use faultline_scenario::{Scenario, library_scenario};
+use faultline_session::picture::Figures;
+use faultline_session::{DisplayState, Session, describe};
 use faultline_sim::EventKind;
 
 const RELAY: &str = "spread a rumour at A;A tells B;B tells C;C tells D";
@@ -136,7 +137,7 @@ fn a_count_of_replies_is_not_called_a_count_of_copies() {
     );
     let raft = end_of("raft A B C;A times out;write x=1;  AppendEntries reply is late");
     let picture = describe::picture(&raft, STAGE_SIZE);
-    let seats = faultline_lab::picture::animation::whereabouts(&picture);
+    let seats = faultline_picture::animation::whereabouts(&picture);
     assert!(drawn(picture).contains(&"confirmed, 2\u{a0}needed".to_owned()));
     assert_eq!(seats.iter().filter(|it| it.is_vote).count(), 0, "the copies are not confirmed");
 }

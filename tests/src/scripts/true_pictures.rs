@@ -1,11 +1,14 @@
 //! The pictures and sentences of a script say nothing false.
 
 use super::given_names::{all_texts, drawn, session_at};
+use faultline_explain::playground;
 use faultline_lab::drawing::{STAGE_SIZE, StoryDrawing, StoryOptions, Theme};
-use faultline_lab::lower_views::{self, TableCell};
-use faultline_lab::picture::Figures;
-use faultline_lab::picture::Shape;
-use faultline_lab::{DisplayState, Session, describe, library_scenario, playground, script};
+use faultline_lab::lower_views;
+use faultline_picture::Shape;
+use faultline_picture::lower_views::TableCell;
+use faultline_scenario::{library_scenario, script};
+use faultline_session::picture::Figures;
+use faultline_session::{DisplayState, Session, describe};
 
 /// The end of a script, whose lines are separated by semicolons.
 pub(super) fn end_of(lines: &str) -> Session {

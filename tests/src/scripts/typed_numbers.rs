@@ -1,8 +1,8 @@
 //! Times, shares, ranges and numbers are read as people type them, and no suggestion changes one.
 
 use super::{holds, only_remark};
-use faultline_lab::script::{self, RemarkKind};
-use faultline_lab::{Scenario, ScenarioFile};
+use faultline_scenario::{Scenario, ScenarioFile, script};
+use faultline_script::RemarkKind;
 
 const RAFT: &str = "from raft/sandbox\n";
 const TASK: &str = "raft A B C\nA times out\ntask Go.\n";

@@ -1,8 +1,11 @@
 //! A wait ends with its request, and one that is not served is never a short wait.
 
 use super::holds;
-use faultline_lab::metrics::{self, measure};
-use faultline_lab::{Command, Session, Time, comparison, library_scenario};
+use faultline_analysis::comparison;
+use faultline_analysis::metrics::{self, measure};
+use faultline_kernel::Time;
+use faultline_scenario::library_scenario;
+use faultline_session::{Command, Session};
 
 /// The mean wait, the longest wait and the longest time without an answer, in milliseconds.
 fn waits(script: &str, mean: &str) -> [Option<f64>; 3] {

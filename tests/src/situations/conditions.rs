@@ -2,9 +2,11 @@
 
 use super::exams::{file, parse};
 use super::{ask, read};
-use faultline_lab::ask::Question::{Leaders, Possible, SafeEntries, Values};
-use faultline_lab::ask::{Inquiry, Situation, Verdict};
-use faultline_lab::{Error, HeadlessRun, NodeId, Scenario, Time};
+use faultline_ask::Question::{Leaders, Possible, SafeEntries, Values};
+use faultline_ask::{Inquiry, Situation, Verdict};
+use faultline_kernel::{NodeId, Time};
+use faultline_scenario::{Error, Scenario};
+use faultline_session::HeadlessRun;
 use serde_json::json;
 
 const FIVE: &str = "S1: 1 1\nS2: 1 1\nS3: 1\nS4: 1\nS5: 1\n";

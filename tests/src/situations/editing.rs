@@ -1,8 +1,10 @@
 //! The table of a situation, and the ways to fill it.
 
 use super::read;
-use faultline_lab::ask::{Column, Edit, Place, Situation};
-use faultline_lab::{NodeId, Scenario, Session, Time, find_scenario};
+use faultline_ask::{Column, Edit, Place, Situation};
+use faultline_kernel::{NodeId, Time};
+use faultline_scenario::{Scenario, find_scenario};
+use faultline_session::Session;
 
 fn set(node: u32, column: Column, text: &str) -> Edit {
     Edit::Set(Place { node: NodeId(node), column }, text.to_owned())

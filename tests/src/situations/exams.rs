@@ -1,10 +1,11 @@
 //! Questions of the kinds that exams ask, as text and as the files in `tests/situations/`.
 
 use super::{ask, read};
-use faultline_lab::ask::{Question, Situation, Verdict, start_warning};
-use faultline_lab::{
-    Error, HeadlessRun, Scenario, ScenarioFile, Time, library, library_scenario, playground,
-};
+use faultline_ask::{Question, Situation, Verdict, start_warning};
+use faultline_explain::playground;
+use faultline_kernel::Time;
+use faultline_scenario::{Error, Scenario, ScenarioFile, library, library_scenario};
+use faultline_session::HeadlessRun;
 use serde_json::{Value, json};
 
 fn text_of(name: &str) -> String {

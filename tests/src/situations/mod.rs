@@ -6,7 +6,7 @@ mod exams;
 mod pasting;
 mod paxos_agreement;
 
-use faultline_lab::ask::{Answer, Inquiry, Question, Situation};
+use faultline_ask::{Answer, Inquiry, Question, Situation};
 
 fn read(protocol: &str, text: &str) -> Situation {
     Situation::from_text(protocol, text).unwrap_or_else(|error| panic!("{text}: {error}"))

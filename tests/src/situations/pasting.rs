@@ -3,8 +3,8 @@
 use super::read;
 use crate::support::damaged_input;
 use crate::support::iterations::iterations;
+use faultline_ask::{Inquiry, Question, Situation};
 use faultline_kernel::{KeyedRng, RngPurpose};
-use faultline_lab::ask::{Inquiry, Question, Situation};
 
 /// What we write, and other spellings of the same. Links have the former, so it must stay readable.
 type Spellings = &'static [(&'static str, &'static [&'static str])];

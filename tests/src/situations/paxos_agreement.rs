@@ -3,12 +3,14 @@
 use super::{ask, read};
 use crate::parallel::{for_each_on_all_cores, on_all_cores};
 use crate::support::iterations::{all_iterations, print_result};
+use faultline_analysis::explore::questions;
+use faultline_ask::{Answer, Edit, Question, Situation, Verdict};
 use faultline_explore::{Ending, Search};
-use faultline_kernel::{KeyedRng, NodeStorage, RngPurpose};
-use faultline_lab::ask::{Answer, Edit, Question, Situation, Verdict};
-use faultline_lab::explore::questions;
-use faultline_lab::{HeadlessRun, Input, NodeId, Scenario, ScheduledInput, Time, link};
+use faultline_kernel::{KeyedRng, NodeId, NodeStorage, RngPurpose, Time};
 use faultline_protocols::paxos::{Disk, Paxos};
+use faultline_scenario::{Input, Scenario, link};
+use faultline_session::HeadlessRun;
+use faultline_sim::ScheduledInput;
 use serde_json::json;
 use std::collections::BTreeSet;
 

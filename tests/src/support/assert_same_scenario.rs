@@ -1,6 +1,6 @@
 //! Comparing scenarios so that a difference can be read.
 
-use faultline_lab::Scenario;
+use faultline_scenario::Scenario;
 
 /// Fails with the lines that differ, and nothing else.
 pub(crate) fn assert_same_scenario(found: &Scenario, expected: &Scenario, what: &str) {
@@ -14,7 +14,7 @@ pub(crate) fn assert_same_scenario(found: &Scenario, expected: &Scenario, what: 
         };
         lines.push(format!("end {:?} branch {}", scenario.end, scenario.branch));
         lines.push(format!("moment {:?} check {:?}", scenario.moment, scenario.check));
-        let inputs = |inputs: &[faultline_lab::ScheduledInput<serde_json::Value>]| {
+        let inputs = |inputs: &[faultline_sim::ScheduledInput<serde_json::Value>]| {
             inputs.iter().map(|input| format!("{input:?}")).collect::<Vec<_>>()
         };
         lines.extend(each("input", inputs(&scenario.inputs)));

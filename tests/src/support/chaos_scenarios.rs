@@ -3,9 +3,9 @@
 //! The faults are explicit inputs, so each seed is a scenario: whatever is found is printed as a
 //! link.
 
+use faultline_analysis::chaos::{ALL_FAULTS, RAPID_FAULTS, RandomClients, chaos_with};
 use faultline_kernel::{Span, Time};
-use faultline_lab::Scenario;
-use faultline_lab::chaos::{ALL_FAULTS, RAPID_FAULTS, RandomClients, chaos_with};
+use faultline_scenario::Scenario;
 use faultline_sim::Workload;
 
 /// Faults for three seconds, then one and a half in which everything is whole.

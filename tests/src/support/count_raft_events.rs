@@ -1,7 +1,8 @@
 //! What happened in runs of Raft, counted from their logs.
 
 use faultline_kernel::{NodeId, Note, Time, Value};
-use faultline_lab::{HeadlessRun, Input, Scenario};
+use faultline_scenario::{Input, Scenario};
+use faultline_session::HeadlessRun;
 use faultline_sim::{EventKind, Record};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;

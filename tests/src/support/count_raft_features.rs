@@ -1,7 +1,7 @@
 //! What of Raft's larger features really happened in runs under chaos.
 
 use faultline_kernel::Value;
-use faultline_lab::HeadlessRun;
+use faultline_session::HeadlessRun;
 use faultline_sim::{EventKind, Record};
 use std::collections::BTreeMap;
 use std::fmt;

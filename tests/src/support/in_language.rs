@@ -1,7 +1,7 @@
 //! Runs a part of a test in another language.
 
-use faultline_lab::words::{self, Language};
 use faultline_languages::{CHINESE, Pack, SPANISH};
+use faultline_scenario::words::{self, Language};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 

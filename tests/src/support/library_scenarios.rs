@@ -1,7 +1,8 @@
 //! The scenarios of the library, each with its id such as `raft/first-leader`.
 
 use super::iterations::IS_FULL;
-use faultline_lab::{Scenario, Time, library, library_scenario};
+use faultline_kernel::Time;
+use faultline_scenario::{Scenario, library, library_scenario};
 use std::path::PathBuf;
 use std::sync::OnceLock;
 
@@ -29,7 +30,7 @@ pub(crate) fn swarms() -> Vec<(String, Scenario)> {
 
 pub(crate) fn all() -> Vec<(String, Scenario)> {
     static ALL: OnceLock<Vec<(String, Scenario)>> = OnceLock::new();
-    let read = |row: faultline_lab::LibraryRow| {
+    let read = |row: faultline_scenario::LibraryRow| {
         let scenario = library_scenario(row.protocol, row.id).expect("the library is sound");
         (format!("{}/{}", row.protocol, row.id), scenario)
     };

@@ -2,7 +2,9 @@
 
 use super::assert_same_scenario::assert_same_scenario;
 use faultline_kernel::{KeyedRng, NodeId, RngPurpose, Time};
-use faultline_lab::{Command, Input, Moment, Scenario, Session, Tempo, describe, saved};
+use faultline_picture::Moment;
+use faultline_scenario::{Input, Scenario};
+use faultline_session::{Command, Session, Tempo, describe, saved};
 
 /// How many commands a random session has.
 const COMMANDS_PER_SESSION: u64 = 40;
@@ -118,6 +120,6 @@ pub(crate) fn random_session(scenario: &Scenario, number: u64) -> Session {
 
 /// The sandbox of a protocol, or else the first start of its playground.
 pub(crate) fn sandbox(protocol: &str) -> Scenario {
-    let start = |scene| faultline_lab::library_scenario(protocol, scene);
+    let start = |scene| faultline_scenario::library_scenario(protocol, scene);
     start("sandbox").or_else(|_| start("playground")).expect("it has a playground")
 }

@@ -2,7 +2,7 @@
 //! this file too.
 
 use faultline_kernel::{KeyedRng, RngPurpose};
-use faultline_lab::script;
+use faultline_scenario::script;
 
 /// How many starting states are tried, and how many other lines.
 const STATES: usize = 2;
@@ -65,7 +65,7 @@ impl Writer {
     pub(crate) fn new(start: &str, seed: u64) -> Self {
         let glossary = script::glossary(start).expect("an example begins well");
         let scenario = script::play(start).into_scenario().expect("an example begins well");
-        let run = faultline_lab::HeadlessRun::begin(&scenario, false).expect("it was accepted");
+        let run = faultline_session::HeadlessRun::begin(&scenario, false).expect("it was accepted");
         let name = |node| scenario.staging.name(node).map_or(node.to_string(), str::to_owned);
         let names: Vec<String> = run.members().iter().map(|member| name(member.id)).collect();
         let forms = script::line_forms(start);

@@ -1,7 +1,7 @@
 //! Random scripts with `from` and `at`. The corpus of the fuzzer has this file too.
 
 use super::random_script::Writer;
-use faultline_lab::{link, protocols, script};
+use faultline_scenario::{link, protocols, script};
 
 const ATTEMPTS: usize = 20;
 

@@ -1,7 +1,8 @@
 //! What a reader of a story does.
 
 use super::random_commands::{open, settle};
-use faultline_lab::{Command, Input, Scenario, Session, TaskState, Tempo};
+use faultline_scenario::{Input, Scenario};
+use faultline_session::{Command, Session, TaskState, Tempo};
 
 pub(crate) fn at_step(scenario: &Scenario, step: usize) -> Session {
     let mut session = open(scenario);

@@ -2,7 +2,8 @@
 
 use crate::support::chaos_scenarios::FAULTS_END;
 use faultline_kernel::{Time, Value};
-use faultline_lab::{HeadlessRun, Scenario, link};
+use faultline_scenario::{Scenario, link};
+use faultline_session::HeadlessRun;
 use faultline_sim::{EventKind, Record};
 
 /// The properties that broke, and when.

@@ -1,8 +1,10 @@
 //! A swarm that is split and healed: its sides, its texts and its links.
 
 use super::swarm_session::{apply, open};
-use faultline_lab::swarm::SwarmSession;
-use faultline_lab::{Command, Input, Scenario, ScenarioFile, Time, link};
+use faultline_analysis::swarm::SwarmSession;
+use faultline_kernel::Time;
+use faultline_scenario::{Input, Scenario, ScenarioFile, link};
+use faultline_session::Command;
 use serde_json::{Value, json};
 
 fn scenario(time: &str, nodes: u32, cuts: &[Value]) -> Result<Scenario, String> {

@@ -1,9 +1,12 @@
 //! A swarm has the sliders, the button and the rounds of the playground from which it grew.
 
 use super::swarm_session::{apply, open};
-use faultline_lab::playground::{knob_controls, start_scene, with_size};
-use faultline_lab::swarm::SwarmSession;
-use faultline_lab::{Command, Input, NodeId, Time, library_scenario};
+use faultline_analysis::swarm::SwarmSession;
+use faultline_explain::playground::{knob_controls, with_size};
+use faultline_kernel::{NodeId, Time};
+use faultline_scenario::catalogue::protocol_catalogue::start_scene;
+use faultline_scenario::{Input, library_scenario};
+use faultline_session::Command;
 
 fn swarm(keep_interest: u64) -> SwarmSession {
     let mut start = library_scenario("rumour", start_scene("rumour")).unwrap();

@@ -1,8 +1,9 @@
 //! How fast gossip spreads: the metrics, and the answer for a reader's numbers.
 
-use faultline_lab::ask::spread::{Direction, Finding, Gossip, Inquiry};
-use faultline_lab::metrics::measure;
-use faultline_lab::{Scenario, ScenarioFile, TimeModel};
+use faultline_analysis::metrics::measure;
+use faultline_ask::spread::{Direction, Finding, Gossip, Inquiry};
+use faultline_scenario::{Scenario, ScenarioFile};
+use faultline_sim::swarm::TimeModel;
 
 const PLAIN_PUSH: &str = r#"
 format = 1

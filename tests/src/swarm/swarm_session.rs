@@ -1,12 +1,15 @@
 //! An interactive swarm session: steps forward and back, interventions, undo, and links.
 
 use crate::support::library_scenarios::swarms;
-use faultline_lab::swarm::{SwarmRun, SwarmSession};
-use faultline_lab::{Command, Input, NodeId, Scenario, StoryPhase, Time, TimeModel, link};
+use faultline_analysis::swarm::{SwarmRun, SwarmSession};
+use faultline_kernel::{NodeId, Time};
+use faultline_scenario::{Input, Scenario, link};
+use faultline_session::{Command, StoryPhase};
+use faultline_sim::swarm::TimeModel;
 
 /// A swarm of the library, small enough to be played many times.
 fn small_swarm(scene: &str) -> Scenario {
-    let mut scenario = faultline_lab::library_scenario("rumour", scene).expect("it is there");
+    let mut scenario = faultline_scenario::library_scenario("rumour", scene).expect("it is there");
     scenario.config.insert("nodes".into(), 2_000);
     scenario
 }
@@ -270,7 +273,7 @@ fn what_a_swarm_cannot_do_a_scenario_is_refused_for() {
     assert!(raft.contains("raft cannot run as a swarm"), "{raft}");
     let slices = refused(|scenario| scenario.time = None);
     assert!(slices.contains("slice_us") || slices.contains("more than 1000"), "{slices}");
-    let short = refused(|scenario| scenario.slice_us = Some(faultline_lab::Span(1)));
+    let short = refused(|scenario| scenario.slice_us = Some(faultline_kernel::Span(1)));
     assert!(short.contains("slice_us: 1us is"), "{short}");
     let named = refused(|scenario| scenario.inputs[0].after = Some(3));
     assert!(named.contains("numbers no events"), "{named}");
@@ -283,10 +286,10 @@ fn what_a_swarm_cannot_do_a_scenario_is_refused_for() {
 #[test]
 fn a_swarm_is_opened_as_a_swarm_session_and_nothing_else() {
     for (id, scenario) in swarms() {
-        assert!(faultline_lab::Session::open(scenario.clone()).is_err(), "{id}");
-        assert!(faultline_lab::HeadlessRun::begin(&scenario, true).is_err(), "{id}");
+        assert!(faultline_session::Session::open(scenario.clone()).is_err(), "{id}");
+        assert!(faultline_session::HeadlessRun::begin(&scenario, true).is_err(), "{id}");
         assert_eq!(link::decode(&link::encode(&scenario)), Ok(scenario), "{id}");
     }
-    let world = faultline_lab::default_scenario().expect("the library is not empty");
+    let world = faultline_scenario::default_scenario().expect("the library is not empty");
     assert!(SwarmSession::open(world.clone()).is_err() && SwarmRun::begin(&world).is_err());
 }

@@ -1,8 +1,10 @@
 //! What a screen lets the reader do in its picture.
 
 use super::user_actions::UserAction;
-use crate::base::lab::{Command, Input, NodeId};
-use faultline_lab::authoring::input_kind;
+use faultline_kernel::NodeId;
+use faultline_scenario::Input;
+use faultline_scenario::scenario::story::task_rules::input_kind;
+use faultline_session::Command;
 
 /// The actions that a screen allows. The stage turns gestures into these, and into no others.
 #[derive(Clone, PartialEq)]

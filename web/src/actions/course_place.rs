@@ -2,8 +2,8 @@
 //! its address, and leads on to what follows it.
 
 use super::user_actions::{Dialog, UserAction};
-use crate::base::lab::QuestionView;
 use crate::browser::page_url::ViewOptions;
+use faultline_session::QuestionView;
 use js_sys::Array;
 use std::any::Any;
 use std::cell::{Cell, RefCell};

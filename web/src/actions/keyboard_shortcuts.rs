@@ -2,8 +2,8 @@
 
 use crate::actions::early_keys;
 use crate::actions::user_actions::{Dialog, UserAction};
-use crate::base::lab::Command;
 use crate::browser::full_screen::is_full_screen;
+use faultline_session::Command;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, KeyboardEvent, MouseEvent};
 

@@ -3,8 +3,8 @@
 use super::concepts_page::ConceptsPage;
 use super::course_place::CoursePlace;
 use super::tour_place::TourPlace;
-use crate::base::lab::{Scenario, link};
 use crate::browser::{loader, page_url};
+use faultline_scenario::{Scenario, link};
 use std::rc::Rc;
 
 /// The fragment that opens the editor of scripts.

@@ -1,8 +1,10 @@
 //! A change of settings, wherever the reader has made it.
 
-use crate::base::lab::{Input, Scenario, Session, Time};
-use faultline_lab::cards::may_predict;
-use faultline_lab::settings::Setting;
+use faultline_explain::cards::may_predict;
+use faultline_explain::settings::Setting;
+use faultline_kernel::Time;
+use faultline_scenario::{Input, Scenario};
+use faultline_session::Session;
 
 /// What is done to the run, and what the reader is then told.
 #[derive(PartialEq, Debug)]

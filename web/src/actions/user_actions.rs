@@ -2,12 +2,14 @@
 
 use crate::actions::scenario_request::{OpeningStatus, ScenarioRequest};
 use crate::actions::setting_change::SettingChange;
-use crate::base::lab::{Command, Input, MessageId, NodeId, Scenario};
 use crate::browser::page_url::{ShownControls, ViewOptions};
 use crate::browser::theme::Theme;
-use faultline_lab::compare;
-use faultline_lab::settings::Setting;
-use faultline_lab::{OpenView, describe};
+use faultline_analysis::compare;
+use faultline_explain::settings::Setting;
+use faultline_kernel::NodeId;
+use faultline_scenario::{Input, OpenView, Scenario};
+use faultline_session::{Command, describe};
+use faultline_sim::MessageId;
 use std::rc::Rc;
 
 /// How the question of *Compare* begins.
@@ -128,7 +130,7 @@ impl UserAction {
     /// Opens *Compare* at a setting, which may have had another value before; `None` if its values
     /// cannot be compared.
     pub(crate) fn compare_values(
-        setting: faultline_lab::settings::Setting,
+        setting: faultline_explain::settings::Setting,
         before: Option<u64>,
     ) -> Option<Self> {
         let choice = compare::Choice {
@@ -211,7 +213,7 @@ pub(crate) enum Selection {
     Message(MessageId),
     /// A message that is no longer in flight, by the event that sent it.
     Sent(u32),
-    Client(faultline_lab::ClientId),
+    Client(faultline_sim::ClientId),
     /// The link between two nodes.
     Link(NodeId, NodeId),
     /// The data centre with this number.
@@ -225,7 +227,7 @@ impl Selection {
     }
 
     /// The event that sent it, if it is a message.
-    pub(crate) fn sending(self, session: &faultline_lab::Session) -> Option<u32> {
+    pub(crate) fn sending(self, session: &faultline_session::Session) -> Option<u32> {
         match self {
             Self::Message(id) => describe::sending_of(session.timeline(), &id),
             Self::Sent(event) => Some(event),
@@ -240,7 +242,7 @@ impl Selection {
             Input::CutLink { from, to, .. } | Input::HealLink { from, to, .. } => {
                 Some(Self::Link(from, to))
             }
-            _ => faultline_lab::moves::node_of(gesture).map(Self::Node),
+            _ => faultline_session::moves::node_of(gesture).map(Self::Node),
         }
     }
 }

@@ -2,10 +2,11 @@
 //! answer. The tab adds their styles and texts.
 
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Scenario, Session};
 use crate::base::words;
 use crate::state::lab_handle::LabHandle;
 use crate::widgets::icons::{Icon, icon};
+use faultline_scenario::Scenario;
+use faultline_session::Session;
 use yew::prelude::*;
 
 /// The style sheet of panes and answers.

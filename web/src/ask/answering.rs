@@ -1,9 +1,10 @@
 //! The work behind an answer about a situation, in steps of about a millisecond.
 
-use crate::base::lab::{Command, Session, Time};
 use crate::base::words;
-use faultline_lab::ask::{Answer, Inquiry, Place, Question, Situation};
-use faultline_lab::{Error, describe};
+use faultline_ask::{Answer, Inquiry, Place, Question, Situation};
+use faultline_kernel::Time;
+use faultline_scenario::Error;
+use faultline_session::{Command, Session, describe};
 use std::cmp::Reverse;
 
 /// *What happens next?* plays the run up to this time, and lists its main milestones.

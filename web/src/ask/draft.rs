@@ -1,7 +1,7 @@
 //! The situation that the reader edits, with what is typed but not accepted, and its history.
 
 use crate::state::undo_history::{Step, UndoHistory};
-use faultline_lab::ask::{Column, Edit, Place, Situation};
+use faultline_ask::{Column, Edit, Place, Situation};
 use std::mem::replace;
 
 #[derive(Clone, PartialEq)]

@@ -9,12 +9,12 @@ use super::tools::Tools;
 use crate::actions::focus_keeper;
 use crate::actions::keyboard_shortcuts::focus;
 use crate::answer::{AnswerCard, play_button};
-use crate::base::lab::Scenario;
 use crate::base::words;
 use crate::browser::clock::now_ms;
 use crate::browser::crash_guard::{CrashGuard, has_crashed};
 use crate::state::lab_handle::LabHandle;
-use faultline_lab::ask::{Answer, Column, Edit, Place, Question, Table};
+use faultline_ask::{Answer, Column, Edit, Place, Question, Table};
+use faultline_scenario::Scenario;
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 

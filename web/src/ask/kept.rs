@@ -1,7 +1,7 @@
 //! The situations that the reader has entered, as drafts.
 
 use crate::state::drafts::{DraftKind, OpenDraft};
-use faultline_lab::ask::Situation;
+use faultline_ask::Situation;
 use std::rc::Rc;
 
 /// The reader's situations of a protocol, the latest first.

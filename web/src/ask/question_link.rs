@@ -4,9 +4,9 @@
 //! like a record, and the 1 is the version of that format. Both may be missing.
 
 use crate::actions::scenario_request::SITUATION_PREFIX;
-use crate::base::lab::link;
 use crate::base::words;
-use faultline_lab::ask::{Column, Place};
+use faultline_ask::{Column, Place};
+use faultline_scenario::link;
 
 /// How many characters of the id and the detail are read.
 const NAME_CHARS_MAX: usize = 440;

@@ -3,12 +3,11 @@
 
 use crate::actions::course_place::offers_solver;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::Session;
 use crate::browser::chunk::chunk;
 use crate::browser::run_chunks::load_protocol;
 use crate::state::lab_handle::{LabHandle, opened_runs};
-use faultline_lab::ask::{Question, StartWarning, start_warning};
-use faultline_lab::describe;
+use faultline_ask::{Question, StartWarning, start_warning};
+use faultline_session::{Session, describe};
 use std::cell::{Cell, RefCell};
 use wasm_bindgen_futures::spawn_local;
 use yew::Callback;

@@ -6,8 +6,8 @@ use super::question_link::cell_name;
 use crate::base::words;
 use crate::diagram::svg_element::hue;
 use crate::widgets::icons::{Icon, icon};
-use faultline_lab::ask::{Answer, Cell, Column, Edit, Group, Place, Remark, Row, Table};
-use faultline_lab::picture::COLOUR_NAMES;
+use faultline_ask::{Answer, Cell, Column, Edit, Group, Place, Remark, Row, Table};
+use faultline_picture::COLOUR_NAMES;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

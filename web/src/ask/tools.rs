@@ -3,13 +3,13 @@
 use super::draft::{Change, Missing};
 use super::kept;
 use crate::actions::keyboard_shortcuts::{close_drop_down, focus};
-use crate::base::lab::Session;
 use crate::base::words;
 use crate::state::lab_handle::LabHandle;
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::shared_widgets::drop_down;
-use faultline_lab::Error;
-use faultline_lab::ask::Situation;
+use faultline_ask::Situation;
+use faultline_scenario::Error;
+use faultline_session::Session;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 

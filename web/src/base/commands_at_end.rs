@@ -1,7 +1,8 @@
 //! What happens when a run that is playing comes to its end, or to the moment at which the address
 //! says that it stops.
 
-use crate::base::lab::{Command, Time};
+use faultline_kernel::Time;
+use faultline_session::Command;
 use faultline_wasm::view_options::ViewOptions;
 
 /// The commands for a run that was playing until `now`: none as long as it goes on.

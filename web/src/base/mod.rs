@@ -1,8 +1,7 @@
-//! What every part of the page speaks of: the types of the lab, the texts, the view options.
-//! It never calls the browser, and holds no run.
+//! The texts and their direction, the names of nodes, and what happens at the end of a run.
+//! It holds no run.
 
 pub(crate) mod commands_at_end;
-pub(crate) mod lab;
 pub(crate) mod node_names;
 pub(crate) mod words;
 pub(crate) mod writing_direction;

@@ -1,7 +1,7 @@
 //! What the nodes of a run are called.
 
-use crate::base::lab::{NodeId, Session};
-use faultline_lab::describe;
+use faultline_kernel::NodeId;
+use faultline_session::{Session, describe};
 
 /// The names of all nodes, in the order of their ids.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]

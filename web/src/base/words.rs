@@ -1,13 +1,15 @@
 //! All texts of the page: its own, which the build script compiles from the `.ftl` files beside
 //! the code, and those of the lab.
 
-pub(crate) use faultline_lab::words::{
+pub(crate) use faultline_scenario::words::{
     TextArgument, id, moment, span, translated, with_decimal_mark,
 };
 
-use crate::base::lab::{Session, Time};
-use faultline_lab::words::{MessageTable, say as lab_text, say_from, table};
-use faultline_lab::{TimeScale, recording};
+use faultline_foreign::TimeScale;
+use faultline_guests::recording;
+use faultline_kernel::Time;
+use faultline_scenario::words::{MessageTable, say as lab_text, say_from, table};
+use faultline_session::Session;
 use std::cell::RefCell;
 use std::sync::LazyLock;
 use yew::prelude::*;
@@ -86,7 +88,9 @@ pub(crate) fn with_unit(number: String, unit: &str) -> String {
 }
 
 /// The name of a metric as it is shown.
-pub(crate) fn metric_name(metric: &faultline_lab::metrics::MetricDescription) -> String {
+pub(crate) fn metric_name(
+    metric: &faultline_scenario::base::metric_description::MetricDescription,
+) -> String {
     translated(&metric.name()).to_owned()
 }
 
@@ -204,7 +208,7 @@ mod tests {
     #[test]
     fn every_workload_has_its_task_its_requests_and_what_holds() {
         let code = table(include_str!(concat!(env!("OUT_DIR"), "/code.txt")));
-        for workload in faultline_lab::code::Workload::NAMES {
+        for workload in faultline_foreign::Workload::NAMES {
             for prefix in ["page-code-task-", "page-code-requests-", "page-code-holds-"] {
                 let id = [prefix, workload].concat();
                 assert!(code.iter().any(|(known, _)| *known == id), "there is no text {id}");
@@ -221,7 +225,8 @@ mod tests {
     #[test]
     fn no_text_of_the_page_has_the_id_of_a_text_of_the_lab() {
         assert!(!WORDS.is_empty());
-        let common = faultline_lab::words::ids().find(|id| WORDS.iter().any(|own| own.0 == *id));
+        let common =
+            faultline_scenario::words::ids().find(|id| WORDS.iter().any(|own| own.0 == *id));
         assert_eq!(common, None);
     }
 }

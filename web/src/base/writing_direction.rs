@@ -2,7 +2,7 @@
 //!
 //! The browser's `dir="auto"` goes by the first letter, which often belongs to the name of a node.
 
-use faultline_lab::picture::is_right_to_left;
+use faultline_picture::is_right_to_left;
 use yew::prelude::*;
 
 /// The attribute `dir` of an element that has only this text.

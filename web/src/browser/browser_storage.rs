@@ -5,7 +5,7 @@
 //! all work is stored under keys of that student. Preferences stay those of the browser.
 
 use crate::browser::{page_url, persistence};
-use faultline_lab::DraftStorage;
+use faultline_scenario::DraftStorage;
 use std::cell::RefCell;
 use wasm_bindgen::JsValue;
 

@@ -1,9 +1,10 @@
 //! The texts that were edited after the program was compiled. `cargo xtask serve` writes them into
 //! its `index.html`, and they replace those in the program. The released page has none of this.
 
-use faultline_lab::script::{self, RemarkKind};
-use faultline_lab::sources::edits;
 use faultline_languages::pack_appendix;
+use faultline_scenario::script;
+use faultline_scenario::sources::edits;
+use faultline_script::RemarkKind;
 use serde::Deserialize;
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
@@ -14,7 +15,7 @@ const IS_RELEASE: bool = cfg!(feature = "chunks");
 
 static EDITS: OnceLock<Edits> = OnceLock::new();
 
-/// What `crates/xtask/src/serve/edits.rs` writes. Files are given by their paths.
+/// What `crates/tools/xtask/src/serve/edits.rs` writes. Files are given by their paths.
 #[derive(Deserialize)]
 struct Edits {
     messages: Vec<[String; 3]>,
@@ -41,7 +42,7 @@ pub(crate) fn apply() {
     let Some(json) = element.and_then(|element| element.text_content()) else { return };
     let all = EDITS.get_or_init(|| serde_json::from_str(&json).expect("the server wrote it"));
     edits::reword(all.messages.clone());
-    faultline_lab::tour::replace_scripts(&all.tours);
+    faultline_teaching::tour::replace_scripts(&all.tours);
     let mut mistakes = edits::replace_stories(&all.stories);
     for (path, text) in &all.scripts {
         let remarks = script::play(text).remarks.into_iter();

@@ -1,9 +1,9 @@
 //! The address of the page. The query contains the view options, the fragment the scenario.
 
-use crate::base::lab::link;
 use crate::browser::history::{self, Write};
 use crate::browser::{loader, unsaved_work};
 use faultline_lab::single_file::with_language;
+use faultline_scenario::link;
 use web_sys::window;
 
 pub(crate) use crate::browser::loader::query;

@@ -1,14 +1,14 @@
 //! The chunks that it takes to show a run: its protocol, and the code that draws its figures.
 
 use crate::browser::chunk::chunk;
-use faultline_lab::picture::Figures;
+use faultline_session::picture::Figures;
 use wasm_bindgen_futures::spawn_local;
 
 static OF_PROTOCOLS: Figures = Figures::OF_PROTOCOLS;
 static ALL: Figures = Figures::ALL;
 
-chunk!(figures, crate::browser::run_chunks::OF_PROTOCOLS, faultline_lab::picture::Figures);
-chunk!(sequence_diagram, crate::browser::run_chunks::ALL, faultline_lab::picture::Figures);
+chunk!(figures, crate::browser::run_chunks::OF_PROTOCOLS, faultline_session::picture::Figures);
+chunk!(sequence_diagram, crate::browser::run_chunks::ALL, faultline_session::picture::Figures);
 
 /// The figures whose code is loaded.
 pub(crate) fn loaded_figures() -> Figures {
@@ -23,5 +23,5 @@ pub(crate) async fn load_protocol(protocol: &str) -> bool {
             figures::load().await;
         });
     }
-    faultline_lab::load_protocol(protocol).await && figures::load().await
+    faultline_scenario::load_protocol(protocol).await && figures::load().await
 }

@@ -1,8 +1,8 @@
 //! The title of the browser's tab.
 
-use crate::base::lab::protocol_title;
 use crate::base::words;
-use faultline_lab::words::in_english;
+use faultline_scenario::protocol_title;
+use faultline_scenario::words::in_english;
 
 /// Names the tab after a scenario, or after its protocol if it has no title.
 pub(crate) fn name_run(protocol: &str, title: &str) {

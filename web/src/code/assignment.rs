@@ -3,12 +3,11 @@
 
 use super::panel::{CodePanel, Msg};
 use super::search::WORK_MS;
-use crate::base::lab::Scenario;
 use crate::base::words;
 use crate::browser::clock::now_ms;
 use crate::state::progress;
-use faultline_lab::Error;
-use faultline_lab::course::{Assignment, AssignmentCheck, RunOutcome};
+use faultline_scenario::{Error, Scenario};
+use faultline_teaching::course::{Assignment, AssignmentCheck, RunOutcome};
 use std::rc::Rc;
 use yew::html::Scope;
 use yew::prelude::*;

@@ -1,9 +1,10 @@
 //! Which program goes with which workload.
 
 use super::open_exercise::OpenExercise;
-use crate::base::lab::{Scenario, Session};
-use faultline_lab::code::{self, Exercise, Workload};
-use faultline_lab::{Error, library_scenario, saved};
+use faultline_foreign::Workload;
+use faultline_guests::code::{self, Exercise};
+use faultline_scenario::{Error, Scenario, library_scenario};
+use faultline_session::{Session, saved};
 
 /// The knobs that go with a workload: which faults the search tries, and how many keys are in use.
 const KNOBS_OF_WORKLOAD: [&str; 2] = ["faults", "key_count"];

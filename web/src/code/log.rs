@@ -5,8 +5,8 @@ use super::panel::{CodePanel, Msg, Visit};
 use super::view::line_button;
 use crate::actions::user_actions::Selection;
 use crate::base::words;
-use faultline_lab::code::{self, LogEntry};
-use faultline_lab::describe;
+use faultline_guests::code::{self, LogEntry};
+use faultline_session::describe;
 use yew::html::Scope;
 use yew::prelude::*;
 

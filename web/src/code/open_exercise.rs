@@ -3,9 +3,9 @@
 use super::kept;
 use super::store::Entry;
 use crate::actions::course_place;
-use crate::base::lab::Session;
-use faultline_lab::code::{Exercise, ExerciseText};
-use faultline_lab::course::{Assignment, CheckedProgram, Item, Progress};
+use faultline_guests::code::{Exercise, ExerciseText};
+use faultline_session::Session;
+use faultline_teaching::course::{Assignment, CheckedProgram, Item, Progress};
 use std::rc::Rc;
 
 #[derive(Clone, PartialEq)]

@@ -1,10 +1,11 @@
 //! *Find a run that breaks it*: random faults are tried, and those of a run that fails are shrunk.
 
-use crate::base::lab::{Scenario, Session};
 use crate::base::words;
 use crate::browser::clock::now_ms;
-use faultline_lab::code::Search;
-use faultline_lab::violation_search::SearchState;
+use faultline_analysis::violation_search::SearchState;
+use faultline_guests::code::Search;
+use faultline_scenario::Scenario;
+use faultline_session::Session;
 
 /// How long work goes on at a time, in milliseconds. In between, the page is drawn.
 pub(super) const WORK_MS: f64 = 24.0;

@@ -3,7 +3,7 @@
 //! Each program is an entry. A tab writes only over what it has itself read or written: where it
 //! finds anything else, it adds an entry. No entry is removed unless the user asks for that.
 
-use faultline_lab::{DraftStorage, read_json};
+use faultline_scenario::{DraftStorage, read_json};
 use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
 

@@ -3,13 +3,16 @@
 
 use super::panel::{CodePanel, Msg, Visit};
 use super::search::WORK_MS;
-use crate::base::lab::{Session, Time};
 use crate::base::words;
 use crate::browser::clock::now_ms;
 use crate::views::evidence::EvidenceFigure;
-use faultline_lab::Error;
-use faultline_lab::code::{self, Checker, Fault, Finding, Report, Validity, Workload};
-use faultline_lab::settings::{self, SettingRow};
+use faultline_explain::settings::{self, SettingRow};
+use faultline_foreign::{Fault, Validity, Workload};
+use faultline_guests::code::{self, Checker, Report};
+use faultline_kernel::Time;
+use faultline_scenario::Error;
+use faultline_scenario::guests::code::findings::Finding;
+use faultline_session::Session;
 use yew::html::Scope;
 use yew::prelude::*;
 

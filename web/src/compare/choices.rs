@@ -1,12 +1,12 @@
 //! The lists in which the reader chooses the metric, the setting and the length of the runs.
 
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::Session;
 use crate::base::words;
 use crate::state::lab_handle::LabHandle;
-use faultline_lab::compare::{Choice, SPANS_MS, setting_id, span_ms_for, variables};
-use faultline_lab::metrics::{decision_metrics, named_metrics, telling_metrics};
-use faultline_lab::{Span, saved};
+use faultline_analysis::compare::{Choice, SPANS_MS, setting_id, span_ms_for, variables};
+use faultline_analysis::metrics::{decision_metrics, named_metrics, telling_metrics};
+use faultline_kernel::Span;
+use faultline_session::{Session, saved};
 use std::rc::Rc;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;

@@ -2,7 +2,7 @@
 
 use super::pane::{Msg, Shown};
 use crate::base::words;
-use faultline_lab::compare::{ChartRow, Dot, EXTENT};
+use faultline_analysis::compare::{ChartRow, Dot, EXTENT};
 use std::fmt::Write;
 use std::rc::Rc;
 use web_sys::Element;

@@ -9,8 +9,9 @@ use crate::base::words;
 use crate::browser::clock::now_ms;
 use crate::browser::run_chunks::load_protocol;
 use crate::browser::tab_title;
-use faultline_lab::compare::{Chart, Choice, Comparison};
-use faultline_lab::{Error, other_protocol};
+use faultline_analysis::compare::{Chart, Choice, Comparison};
+use faultline_analysis::other_protocol;
+use faultline_scenario::Error;
 use gloo::render::{AnimationFrame, request_animation_frame};
 use std::cell::Cell;
 use std::rc::Rc;
@@ -73,7 +74,8 @@ pub(super) enum Msg {
 
 /// Whether a question needs the other protocols that solve the same problem.
 fn compares_protocols(question: &str) -> bool {
-    Choice::parse(question).is_ok_and(|choice| choice.setting == faultline_lab::compare::PROTOCOLS)
+    Choice::parse(question)
+        .is_ok_and(|choice| choice.setting == faultline_analysis::compare::PROTOCOLS)
 }
 
 impl Component for Pane {

@@ -12,8 +12,8 @@ use crate::dialog::share::{Share, Subject, Target};
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::shared_widgets::drop_down;
 use faultline_lab::drawing::Still;
-use faultline_lab::picture::{FONT_FAMILY, Point};
-use faultline_lab::saved;
+use faultline_picture::{FONT_FAMILY, Point};
+use faultline_session::saved;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -3,14 +3,14 @@
 use super::Fetched;
 use super::visits::remember_visit;
 use crate::actions::concepts_page::{ConceptsPage, link};
-use crate::base::lab::Time;
-use crate::base::lab::link::{library_link, library_link_at};
 use crate::base::words::{self, TextArgument};
 use crate::browser::mount_page::add_styles;
 use crate::glossary::{fetch_file, map};
 use faultline_concepts::ConceptSummary;
 use faultline_concepts::atlas::{Atlas, Region};
 use faultline_concepts::page::Page;
+use faultline_kernel::Time;
+use faultline_scenario::link::{library_link, library_link_at};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;

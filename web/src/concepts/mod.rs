@@ -22,11 +22,11 @@ pub(crate) mod visits;
 
 use crate::actions::concepts_page::ConceptsPage;
 use crate::actions::user_actions::{Tool, UserAction};
-use crate::base::lab::NodeId;
 use crate::browser::chunk::chunk;
 use crate::glossary;
 use crate::state::lab_handle::LabHandle;
 use faultline_concepts::ConceptSummary;
+use faultline_kernel::NodeId;
 use std::pin::Pin;
 use yew::prelude::*;
 

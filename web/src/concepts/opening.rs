@@ -3,11 +3,13 @@
 
 use super::fetch::scenario_link;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, Time, link};
 use crate::base::words;
 use crate::browser::page_url;
 use crate::state::lab_handle::{LabHandle, ViewVersion};
 use crate::widgets::icons::{Icon, icon};
+use faultline_kernel::Time;
+use faultline_scenario::link;
+use faultline_session::Command;
 use gloo::utils::document;
 use std::cell::Cell;
 use wasm_bindgen::JsCast;

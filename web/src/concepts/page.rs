@@ -13,7 +13,6 @@ use crate::actions::concepts_page::ConceptsPage;
 use crate::actions::course_place;
 use crate::actions::quotation::Quotation;
 use crate::actions::user_actions::{Dialog, Tool, UserAction};
-use crate::base::lab::Time;
 use crate::base::words;
 use crate::browser::{page_url, tab_title};
 use crate::state::lab_handle::opened_runs;
@@ -23,6 +22,7 @@ use crate::widgets::icons::{Icon, icon, icon_of_path};
 use crate::widgets::shared_widgets::{open_playground, playground_button};
 use faultline_concepts::ConceptSummary;
 use faultline_concepts::page::Page;
+use faultline_kernel::Time;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -1,10 +1,11 @@
 //! What the tool *Request* sends on the page of a concept: any request of the protocol.
 
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, NodeId};
 use crate::base::words;
 use crate::state::lab_handle::LabHandle;
-use faultline_lab::{RequestField, RequestForm, request_form};
+use faultline_explain::{RequestField, RequestForm, request_form};
+use faultline_kernel::NodeId;
+use faultline_session::Command;
 use std::cell::RefCell;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;

@@ -8,14 +8,14 @@ use crate::actions::course_place;
 use crate::actions::quotation::Quotation;
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::{Panel, UserAction};
-use crate::base::lab::{library, protocol_title};
 use crate::base::words;
 use crate::browser::browser_storage::{StorageKey, load_setting, save_setting};
 use crate::glossary;
 use crate::widgets::icons::{Icon, icon};
 use faultline_concepts::page::Page;
 use faultline_concepts::{ConceptSummary, Text};
-use faultline_lab::problem::kinds_for_concept;
+use faultline_scenario::{library, protocol_title};
+use faultline_teaching::problem::kinds_for_concept;
 use gloo::timers::callback::Timeout;
 use std::rc::Rc;
 use web_sys::Element;
@@ -157,7 +157,7 @@ fn view_own_diagram(concept: &ConceptSummary) -> Html {
     let region = super::fetch::atlas().and_then(|atlas| atlas.region_of(&concept.id));
     html! {
         if region.is_some_and(|region| region.id == "time") {
-            <a class="button to-diagram" href={["#", faultline_lab::diagram::LINK].concat()}>
+            <a class="button to-diagram" href={["#", faultline_scenario::diagram::LINK].concat()}>
                 { words::plain("page-draw-diagram") }
             </a>
         }

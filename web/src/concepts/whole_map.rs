@@ -13,7 +13,7 @@ pub(super) fn WholeMap() -> Html {
     let Some((map, atlas)) = glossary::map().zip(fetch::atlas()) else { return Html::default() };
     let [read, count] = links.progress(map.concepts.iter().map(|concept| concept.id.as_str()));
     let progress = [("read", read.into()), ("count", count.into())];
-    let systems = [("count", faultline_lab::protocol_count().into())];
+    let systems = [("count", faultline_scenario::protocol_count().into())];
     html! {
         <nav class="whole-map" aria-label={words::plain("page-map")} onkeydown={move_focus()}>
             <header>

@@ -2,7 +2,7 @@
 //!
 //! A problem is identified by the name of its form.
 
-use faultline_lab::problem::{Answer, Problem};
+use faultline_teaching::problem::{Answer, Problem};
 use std::cell::RefCell;
 
 thread_local! {

@@ -11,7 +11,7 @@ use crate::browser::page_url;
 use crate::browser::persistence::UnlessPersistent;
 use crate::state::progress::{Keeper, keeper, use_progress};
 use crate::widgets::shared_widgets::close_button;
-use faultline_lab::course::{Item, ItemStanding, Mode};
+use faultline_teaching::course::{Item, ItemStanding, Mode};
 use yew::prelude::*;
 
 /// With more items their marks would be too small to tell apart.

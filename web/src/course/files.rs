@@ -1,7 +1,7 @@
 //! Files that the user has dropped or chosen, and reading them.
 
 use crate::base::words;
-use faultline_lab::ScenarioFile;
+use faultline_scenario::ScenarioFile;
 use js_sys::{Array, Uint8Array};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;

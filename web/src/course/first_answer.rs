@@ -2,12 +2,12 @@
 //! before a reload or from another tab.
 
 use super::screen::{Screen, Visit};
-use crate::base::lab::QuestionView;
 use crate::base::words;
 use crate::base::writing_direction::isolated;
 use crate::glossary::unmarked;
 use crate::state::{progress, shown_run};
 use crate::tour::scripts;
+use faultline_session::QuestionView;
 
 /// The remark below a question of the story that is shown.
 pub(super) fn remark(question: &QuestionView) -> String {

@@ -10,7 +10,7 @@ use crate::actions::user_actions::UserAction;
 use crate::browser::tab_title;
 use crate::opening::host_results;
 use crate::state::progress;
-use faultline_lab::course::Progress;
+use faultline_teaching::course::Progress;
 use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
 use yew::Callback;

@@ -7,7 +7,7 @@ use crate::actions::user_actions::UserAction;
 use crate::base::words;
 use crate::dialog::share::CopyField;
 use crate::state::progress::{Keeper, keeper, set_student_name, student_name, use_progress};
-use faultline_lab::course::{Item, Progress, Receipt};
+use faultline_teaching::course::{Item, Progress, Receipt};
 use yew::prelude::*;
 
 /// How many unfinished items are named.

@@ -7,7 +7,7 @@ use crate::base::words;
 use crate::code::has_later_program;
 use crate::dialog::share::CopyField;
 use crate::state::progress;
-use faultline_lab::course::{CheckedProgram, Item, Progress};
+use faultline_teaching::course::{CheckedProgram, Item, Progress};
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 

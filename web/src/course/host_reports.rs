@@ -7,7 +7,7 @@ use super::overflow;
 use super::screen::Visit;
 use crate::opening::host_results;
 use crate::state::progress::{self, Keeper, Watcher, keeper};
-use faultline_lab::course::Progress;
+use faultline_teaching::course::Progress;
 use faultline_wasm::result_message::ResultMessage;
 use gloo::events::{EventListener, EventListenerOptions};
 use std::cell::Cell;

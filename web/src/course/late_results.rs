@@ -4,14 +4,14 @@ use super::waiting_results::{self, WaitingResult};
 use super::{story_results, tour_results};
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::tour_place::TourPlace;
-use crate::base::lab::Session;
 use crate::opening::scenario_loading::{LoadOutcome, load_and_read};
 use crate::state::progress;
 use crate::state::tours::{self, LISTINGS};
 use crate::state::waiting_work::WaitingWork;
 use crate::tour::{self, scripts};
-use faultline_lab::course::StoryResult;
-use faultline_lab::results::achievements::Achievements;
+use faultline_session::Session;
+use faultline_session::results::achievements::Achievements;
+use faultline_teaching::course::StoryResult;
 
 /// Why a line of the storage was not noted.
 enum Failure {

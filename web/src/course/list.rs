@@ -10,7 +10,7 @@ use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
 use crate::state::progress::use_progress;
-use faultline_lab::course::{Course, ready_courses};
+use faultline_teaching::course::{Course, ready_courses};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 

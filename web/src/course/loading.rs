@@ -13,7 +13,6 @@ use crate::actions::concepts_page::ConceptsPage;
 use crate::actions::course_place::{self, ASSIGN_LINK, DROPPED_LINK, PRACTICE_LINK};
 use crate::actions::scenario_request::{ScenarioRequest, Source};
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::link;
 use crate::base::words;
 use crate::browser::mount_page::add_styles;
 use crate::browser::run_chunks::load_protocol;
@@ -23,7 +22,8 @@ use crate::glossary;
 use crate::opening::host_results;
 use crate::opening::scenario_loading::{LoadOutcome, LoadSwarmPage, load_and_read};
 use crate::playground::reached_goals::load_keeper;
-use faultline_lab::course::{
+use faultline_scenario::link;
+use faultline_teaching::course::{
     Course, CourseFile, FileKind, ID_CHARS, Item, Receipt, is_submitted_file,
 };
 use std::cell::Cell;
@@ -37,8 +37,8 @@ pub(super) enum Problem {
     Invalid(String),
 }
 
-impl From<faultline_lab::Error> for Problem {
-    fn from(error: faultline_lab::Error) -> Self {
+impl From<faultline_scenario::Error> for Problem {
+    fn from(error: faultline_scenario::Error) -> Self {
         Self::Invalid(error.to_string())
     }
 }
@@ -167,7 +167,7 @@ async fn load_for(screen: &Screen) -> Result<(), Problem> {
         Screen::Grades(open, _) => {
             available(course_tools::load().await)?;
             load_protocols(open.protocols()).await?;
-            if open.protocols().contains(&faultline_lab::code::PROTOCOL) {
+            if open.protocols().contains(&faultline_scenario::guests::code::PROTOCOL) {
                 available(engine::load().await.is_ok())?;
             }
         }
@@ -181,7 +181,7 @@ fn available(is_loaded: bool) -> Result<(), Problem> {
 
 pub(super) async fn load_protocols(protocols: Vec<&'static str>) -> Result<(), Problem> {
     // An item may be a link to a script.
-    faultline_lab::script::enable_player();
+    faultline_scenario::script::enable_player();
     for protocol in protocols {
         available(load_protocol(protocol).await)?;
     }
@@ -331,7 +331,7 @@ fn unknown_course() -> Problem {
 
 /// The course with this id, if this browser knows it.
 async fn course_of(id: &str) -> Result<Option<OpenCourse>, Problem> {
-    let ready = || faultline_lab::course::ready_courses().into_iter().find(|it| it.id() == id);
+    let ready = || faultline_teaching::course::ready_courses().into_iter().find(|it| it.id() == id);
     if let Some(open) = latest_course().filter(|open| open.id() == id) {
         return Ok(Some(open));
     }

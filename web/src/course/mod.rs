@@ -44,7 +44,7 @@ use crate::glossary::FETCH_DELAY_MS;
 use crate::opening::scenario_loading::{LoadCourse, LoadOutcome, LoadSwarmPage, Loading};
 use crate::state::lab_handle::{LabHandle, opened_runs};
 use crate::state::shown_run;
-use faultline_lab::swarm::SwarmSession;
+use faultline_analysis::swarm::SwarmSession;
 use gloo::timers::callback::Timeout;
 use std::cell::Cell;
 use std::pin::Pin;

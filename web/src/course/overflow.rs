@@ -3,7 +3,7 @@
 
 use crate::browser::browser_storage::{local_storage, save_work};
 use crate::state::progress::{self, Keeper, keeper};
-use faultline_lab::course::{Course, Progress};
+use faultline_teaching::course::{Course, Progress};
 
 fn key(course: &Course) -> String {
     ["faultline-overflow-", course.id()].concat()

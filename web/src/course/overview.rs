@@ -11,7 +11,7 @@ use super::{own_tab, teacher};
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
 use crate::state::progress::{needs_own_tab, use_progress};
-use faultline_lab::course::{Item, ItemStanding, Mode, Standing};
+use faultline_teaching::course::{Item, ItemStanding, Mode, Standing};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

@@ -3,11 +3,11 @@
 use super::files::{NamedFile, named};
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::protocol_title;
 use crate::base::words;
 use crate::glossary;
 use crate::opening::local_files;
-use faultline_lab::course::{Item, ItemStanding};
+use faultline_scenario::protocol_title;
+use faultline_teaching::course::{Item, ItemStanding};
 use js_sys::Array;
 use wasm_bindgen::JsValue;
 use web_sys::HtmlInputElement;

@@ -6,12 +6,12 @@ use super::shelf::OpenCourse;
 use super::student_id::StudentIdBox;
 use crate::actions::course_place;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::link;
 use crate::base::words;
 use crate::problem::{Feedback, ProblemCard};
 use crate::state::progress::{self, use_progress};
-use faultline_lab::course::{Mode, Progress, StudentId};
-use faultline_lab::problem::{Answer, Problem};
+use faultline_scenario::link;
+use faultline_teaching::course::{Mode, Progress, StudentId};
+use faultline_teaching::problem::{Answer, Problem};
 use std::rc::Rc;
 use yew::prelude::*;
 

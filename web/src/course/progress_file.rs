@@ -11,7 +11,7 @@ use crate::browser::persistence::{UnlessPersistent, reminder};
 use crate::concepts::visits;
 use crate::glossary;
 use crate::state::progress::{self, Keeper, keeper, use_progress};
-use faultline_lab::course::{Item, Progress};
+use faultline_teaching::course::{Item, Progress};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 

@@ -2,10 +2,10 @@
 //! together. Each is an entry of its own in the storage, which all tabs share.
 
 use crate::actions::course_place::COURSES_LINK;
-use crate::base::lab::{link, read_json};
 use crate::browser::browser_storage::local_storage;
 use crate::browser::kept_work;
-use faultline_lab::course::{AssignmentSpec, Course, Item, Mode};
+use faultline_scenario::{link, read_json};
+use faultline_teaching::course::{AssignmentSpec, Course, Item, Mode};
 use serde::{Deserialize, Serialize};
 use std::cell::RefCell;
 use std::cmp::Reverse;
@@ -150,7 +150,7 @@ impl Entry {
     }
 
     /// Its course, given the items that it names.
-    pub(super) fn to_course(&self, items: Vec<Item>) -> Result<Course, faultline_lab::Error> {
+    pub(super) fn to_course(&self, items: Vec<Item>) -> Result<Course, faultline_scenario::Error> {
         let course = Course::new(&self.title, &self.summary, items)?;
         course.with_mode(self.mode).with_id_hint(&self.id_hint)
     }

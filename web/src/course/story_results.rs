@@ -5,8 +5,8 @@ use crate::actions::course_place;
 use crate::opening::host_results;
 use crate::state::lab_handle::opened_runs;
 use crate::state::{progress, shown_run};
-use faultline_lab::course::{Item, StoryResult};
-use faultline_lab::swarm::SwarmSession;
+use faultline_analysis::swarm::SwarmSession;
+use faultline_teaching::course::{Item, StoryResult};
 use faultline_wasm::result_message::changes;
 use std::cell::{Cell, RefCell};
 

@@ -6,7 +6,7 @@ use crate::actions::keyboard_shortcuts::focus;
 use crate::base::words;
 use crate::state::progress::{self, use_progress};
 use crate::state::typed_texts::TypedTexts;
-use faultline_lab::course::{Mode, STUDENT_ID_CHARS_MAX, StudentId};
+use faultline_teaching::course::{Mode, STUDENT_ID_CHARS_MAX, StudentId};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

@@ -4,7 +4,7 @@
 use super::screen::Screen;
 use super::shelf::Shelf;
 use crate::browser::browser_storage::local_storage;
-use faultline_lab::course::{Course, Mode};
+use faultline_teaching::course::{Course, Mode};
 use std::cell::RefCell;
 
 thread_local! {

@@ -7,8 +7,8 @@ use crate::browser::page_url;
 use crate::opening::scenario_loading::{LoadOutcome, request_fragment};
 use crate::state::progress;
 use crate::tour::homework::{COURSE, CourseHooks, Homework};
-use faultline_lab::course::Item;
-use faultline_lab::tour::Tour;
+use faultline_teaching::course::Item;
+use faultline_teaching::tour::Tour;
 
 /// An item for each chapter of a tour.
 pub(super) fn chapters(tour: Tour) -> Vec<Item> {

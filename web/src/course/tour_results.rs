@@ -5,7 +5,7 @@ use crate::actions::tour_place::TourPlace;
 use crate::state::lab_handle::LabHandle;
 use crate::state::{progress, shown_run};
 use crate::tour::scripts;
-use faultline_lab::course::{Item, StoryResult};
+use faultline_teaching::course::{Item, StoryResult};
 use std::cell::Cell;
 use std::rc::Rc;
 

@@ -4,14 +4,15 @@
 
 use super::tour_results;
 use crate::actions::tour_place::TourPlace;
-use crate::base::lab::{Scenario, Session, link};
 use crate::browser::page_url;
 use crate::browser::unsaved_work::{self, Unsaved};
 use crate::opening::link_writing::link_writer;
 use crate::state::lab_handle::{LabHandle, opened_runs};
 use crate::state::shown_run;
 use crate::state::waiting_work::WaitingWork;
-use faultline_lab::results::achievements::Achievements;
+use faultline_scenario::{Scenario, link};
+use faultline_session::Session;
+use faultline_session::results::achievements::Achievements;
 use std::cell::{Cell, RefCell};
 
 /// How many results stay in memory. Older ones are only in the storage.

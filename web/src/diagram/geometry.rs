@@ -1,6 +1,6 @@
 //! Lines and rectangles, in pixels.
 
-pub(crate) use faultline_lab::picture::{Point, Rect};
+pub(crate) use faultline_picture::{Point, Rect};
 
 /// How often a polyline crosses the segment from `start` to `end`.
 pub(crate) fn crossings(line: &[Point], start: Point, end: Point) -> usize {

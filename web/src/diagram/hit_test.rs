@@ -1,9 +1,9 @@
 //! What is at a point of a picture, and where a link or the selection is in it.
 
 use crate::actions::user_actions::Selection;
-use crate::base::lab::NodeId;
 use crate::diagram::geometry::{Point, Rect, distance_to_line, distance_to_rect};
-use faultline_lab::picture::{Mark, Picture, Shape, Subject};
+use faultline_kernel::NodeId;
+use faultline_picture::{Mark, Picture, Shape, Subject};
 
 /// A way that ends this near to a node ends at that node, in pixels.
 const END_GAP_MAX: f32 = 14.0;

@@ -1,6 +1,6 @@
 //! Whether messages can pass between two nodes.
 
-use crate::base::lab::Scene;
+use faultline_picture::Scene;
 
 /// Whether messages can pass a link.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -62,8 +62,9 @@ pub(crate) fn link_state(scene: &Scene, a: usize, b: usize) -> LinkState {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::lab::{Command, Input, NodeId, Session, link};
-    use faultline_lab::describe;
+    use faultline_kernel::NodeId;
+    use faultline_scenario::{Input, link};
+    use faultline_session::{Command, Session, describe};
 
     fn scene(fragment: &str, acts: &[Input]) -> Scene {
         let scenario = link::decode(fragment).expect("the link is valid");

@@ -1,7 +1,7 @@
 //! What a stroke across the diagram does: it partitions the network, or cuts a few links.
 
-use crate::base::lab::NodeId;
 use crate::diagram::geometry::{Point, crossings};
+use faultline_kernel::NodeId;
 
 /// A shorter movement of the pointer is a click, in pixels.
 pub(crate) const CLICK_MAX_PX: f32 = 8.0;

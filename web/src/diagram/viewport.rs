@@ -1,7 +1,7 @@
 //! Which part of a picture is in sight, and how large it is on the screen.
 
 use crate::diagram::geometry::{Point, Rect};
-use faultline_lab::picture::SIZE_MIN;
+use faultline_picture::SIZE_MIN;
 
 /// On a larger stage the picture is magnified: its texts would be lost in the space.
 const SIZE_NATURAL_MAX: Point = Point::new(1_000.0, 620.0);

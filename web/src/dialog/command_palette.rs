@@ -7,7 +7,6 @@ use crate::actions::early_keys;
 use crate::actions::quotation::Quotation;
 use crate::actions::scenario_request::{ScenarioRequest, WRITE_LINK};
 use crate::actions::user_actions::{Dialog, LowerView, Panel, Selection, Tool, UserAction};
-use crate::base::lab::{Command, Input, LibraryRow, library, protocol_title};
 use crate::base::words::{self, TextArgument};
 use crate::browser::chunk::chunk;
 use crate::browser::mount_page::add_styles;
@@ -15,9 +14,12 @@ use crate::browser::theme::Theme;
 use crate::state::lab_handle::LabHandle;
 use crate::widgets::shared_widgets::open_playground;
 use crate::{code, glossary};
+use faultline_analysis::{compare, other_protocol};
 use faultline_concepts::search::{Query, SearchTexts, Searchable};
-use faultline_lab::sources::library::{aliases, aliases_of};
-use faultline_lab::{compare, describe, other_protocol, settings};
+use faultline_explain::settings;
+use faultline_scenario::sources::library::{aliases, aliases_of};
+use faultline_scenario::{Input, LibraryRow, library, protocol_title};
+use faultline_session::{Command, describe};
 use std::rc::Rc;
 use std::sync::{Once, OnceLock};
 use wasm_bindgen::JsCast;
@@ -33,7 +35,7 @@ static TEXTS: OnceLock<SearchTexts> = OnceLock::new();
 
 /// Lists all stories with their summaries and takeaways, which are a chunk of their own.
 pub(crate) type ListStories = fn() -> Vec<(LibraryRow, &'static str)>;
-static STORIES: ListStories = faultline_lab::library_with_takeaways;
+static STORIES: ListStories = faultline_scenario::library_with_takeaways;
 
 chunk!(
     story_summaries,
@@ -307,7 +309,7 @@ pub(crate) fn palette_entries(lab: &LabHandle, editable: bool) -> Vec<PaletteEnt
 
 /// An entry for each protocol that solves the same problem as that of the run.
 fn comparisons(lab: &LabHandle) -> Vec<PaletteEntry> {
-    let own = faultline_lab::protocol_title(lab.read(|session| session.timeline().protocol()));
+    let own = faultline_scenario::protocol_title(lab.read(|session| session.timeline().protocol()));
     let entry = |(_, other): (&str, String)| {
         let names = [("own", own.as_str().into()), ("other", other.into())];
         let mut choice = compare::Choice::default();
@@ -372,7 +374,7 @@ pub(crate) fn other_pages() -> impl Iterator<Item = PaletteEntry> {
     let practice = page(PRACTICE_LINK, ["page-practice", "page-practice-about"]);
     let courses = page(COURSES_LINK, ["page-courses", "page-courses-about"]);
     let diagram =
-        page(faultline_lab::diagram::LINK, ["page-own-diagram", "page-own-diagram-about"]);
+        page(faultline_scenario::diagram::LINK, ["page-own-diagram", "page-own-diagram-about"]);
     let script = page(WRITE_LINK, ["page-new-script", "page-new-script-about"]);
     let own_code = page(code::LINK, ["page-own-code", "page-own-code-about"]);
     let action = UserAction::ShowDialog(Some(Dialog::Create));

@@ -2,11 +2,12 @@
 
 use super::Modal;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, NodeId};
 use crate::base::words;
 use crate::state::lab_handle::LabHandle;
 use crate::widgets::playback_controls::selected_index;
-use faultline_lab::{DamageForm, DamageRefusal, DamageValue, damage_form};
+use faultline_explain::{DamageForm, damage_form};
+use faultline_kernel::{DamageRefusal, DamageValue, NodeId};
+use faultline_session::Command;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 

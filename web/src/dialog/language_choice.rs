@@ -3,7 +3,7 @@
 use crate::base::words;
 use crate::browser::browser_storage::{StorageKey, save_setting};
 use crate::browser::{loader, page_url};
-use faultline_lab::words::language_tag;
+use faultline_scenario::words::language_tag;
 use yew::prelude::*;
 
 /// A button for each language of the site, in its own words. In a list to select from, every arrow

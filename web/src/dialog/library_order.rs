@@ -1,8 +1,8 @@
 //! The order of the library: systems in their groups, and stories under their topics.
 
-use crate::base::lab::LibraryRow;
 use crate::base::words;
-use faultline_lab::listings::{GROUPS, TOPICS};
+use faultline_scenario::LibraryRow;
+use faultline_scenario::listings::{GROUPS, TOPICS};
 
 /// A protocol in the gallery.
 #[derive(Clone, Copy)]
@@ -58,7 +58,7 @@ mod tests {
     #[test]
     fn every_protocol_is_in_a_group_that_has_a_heading() {
         let count: usize = groups().iter().map(|(_, systems)| systems.len()).sum();
-        assert_eq!(count, faultline_lab::protocol_count());
+        assert_eq!(count, faultline_scenario::protocol_count());
         for (group, _) in groups() {
             let message = format!("\npage-group-{group} = ");
             assert!(include_str!("dialogs.ftl").contains(&message), "{group} has no heading");

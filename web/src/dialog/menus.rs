@@ -15,7 +15,7 @@ use crate::code;
 use crate::opening::local_files;
 use crate::stage::handling::is_in_editor;
 use crate::widgets::playback_controls::selected_index;
-use faultline_lab::diagram;
+use faultline_scenario::diagram;
 use yew::prelude::*;
 
 /// The page below the header.

@@ -27,10 +27,10 @@ mod thumbnails;
 pub(crate) mod partition;
 
 use crate::actions::user_actions::{Dialog, UserAction};
-use crate::base::lab::Command;
 use crate::base::words;
 use crate::browser::chunk::chunk;
 use crate::widgets::shared_widgets::close_button;
+use faultline_session::Command;
 use std::sync::Once;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlDialogElement;

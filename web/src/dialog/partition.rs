@@ -2,10 +2,11 @@
 
 use super::Modal;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, Input, NodeId};
 use crate::base::words;
 use crate::state::lab_handle::LabHandle;
-use faultline_lab::describe;
+use faultline_kernel::NodeId;
+use faultline_scenario::Input;
+use faultline_session::{Command, describe};
 use yew::prelude::*;
 
 /// The names of the sides on offer.

@@ -1,11 +1,11 @@
 //! The diagram as a picture for slides.
 
 use super::documents::call;
-use crate::base::lab::StoryPhase;
 use crate::browser::run_chunks::loaded_figures;
 use crate::opening::local_files;
 use crate::state::lab_handle::LabHandle;
 use faultline_lab::drawing::{STAGE_SIZE, Still, Theme};
+use faultline_session::StoryPhase;
 use js_sys::{Array, Promise};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
@@ -37,7 +37,7 @@ fn authors_caption(lab: &LabHandle) -> Option<String> {
     let question = step.question.as_ref().map(|question| &question.text);
     let task = step.task.as_ref().map(|task| &task.text);
     let mut texts = [Some(&step.text), question, task].into_iter().flatten();
-    texts.find(|text| !text.is_empty()).map(|text| faultline_lab::markup::plain(text))
+    texts.find(|text| !text.is_empty()).map(|text| faultline_scenario::markup::plain(text))
 }
 
 /// The theme in which the page is shown.

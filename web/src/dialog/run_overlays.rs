@@ -13,7 +13,7 @@ use crate::base::words;
 use crate::figure::footer::file_title;
 use crate::opening::local_files;
 use crate::state::lab_handle::{LabHandle, ViewVersion};
-use faultline_lab::saved;
+use faultline_session::saved;
 use yew::prelude::*;
 
 /// The page under it.
@@ -109,7 +109,7 @@ fn dialog(dialog: Dialog, page: &OverlayProps<'_>) -> Html {
 }
 
 fn save(lab: &LabHandle) -> Result<(), String> {
-    if let Some(json) = lab.read(faultline_lab::recording::to_json) {
+    if let Some(json) = lab.read(faultline_guests::recording::to_json) {
         let name = lab
             .read(|session| local_files::file_name(session.timeline().title(), ".recording.json"));
         return local_files::save(&name, &json).ok_or_else(|| words::plain("page-cannot-save"));

@@ -2,11 +2,11 @@
 
 use super::command_palette::{Listed, other_pages, use_entries};
 use super::library_order::{System, fields};
-use crate::base::lab::protocol_title;
 use crate::base::words;
 use faultline_concepts::search::{Query, Searchable};
-use faultline_lab::listings::GROUPS;
-use faultline_lab::sources::library::aliases;
+use faultline_scenario::listings::GROUPS;
+use faultline_scenario::protocol_title;
+use faultline_scenario::sources::library::aliases;
 use yew::prelude::*;
 
 /// The result of a search.

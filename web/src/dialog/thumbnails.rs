@@ -2,11 +2,11 @@
 //! They are a chunk of their own, so that no other dialog waits for them.
 
 use crate::browser::chunk::chunk;
-use faultline_lab::words::{MessageTable, table};
+use faultline_scenario::words::{MessageTable, table};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-static FILES: &str = faultline_lab::listings::THUMBNAILS;
+static FILES: &str = faultline_scenario::listings::THUMBNAILS;
 
 chunk!(system_pictures, crate::dialog::thumbnails::FILES, &'static str);
 

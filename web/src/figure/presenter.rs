@@ -2,11 +2,11 @@
 
 use super::footer::add_styles_and_texts;
 use crate::actions::user_actions::{Dialog, UserAction};
-use crate::base::lab::Command;
 use crate::base::words;
 use crate::state::lab_handle::LabHandle;
 use crate::widgets::icons::Icon;
 use crate::widgets::playback_controls::{next_tempo, round_button, tempo_number};
+use faultline_session::Command;
 use yew::prelude::*;
 
 /// The speed of a run or a swarm.

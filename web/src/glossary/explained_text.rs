@@ -3,10 +3,10 @@
 use super::find_names::split_at_names;
 use super::find_words::{GlossaryEntry, Piece, entries, split};
 use crate::actions::concepts_page::link;
-use crate::base::lab::NodeId;
 use crate::base::node_names::NodeNames;
 use crate::base::words;
 use crate::widgets::shared_widgets::scroll_story_to;
+use faultline_kernel::NodeId;
 use yew::prelude::*;
 
 /// See [`super::explain`].

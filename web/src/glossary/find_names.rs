@@ -1,8 +1,8 @@
 //! Finds the names of nodes in a text.
 
 use super::find_words::is_in_word;
-use crate::base::lab::NodeId;
 use crate::base::node_names::NodeNames;
+use faultline_kernel::NodeId;
 
 /// Splits a text into the names of nodes and what is between them. Of two names that begin at one
 /// place the longer one counts: "org" is not meant in "org resolver", nor in "example.org".

@@ -2,7 +2,7 @@
 
 use super::MAP;
 use faultline_concepts::{ConceptSummary, Map};
-use faultline_lab::words::is_ideographic;
+use faultline_picture::is_ideographic;
 use std::cmp::Reverse;
 use std::sync::OnceLock;
 

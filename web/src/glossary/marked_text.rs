@@ -1,7 +1,7 @@
 //! The paragraphs, emphasis and code in the texts of a story.
 
 use crate::browser::mount_page::add_styles;
-use faultline_lab::markup::{self, Paragraph, Style};
+use faultline_scenario::markup::{self, Paragraph, Style};
 use std::sync::Once;
 use yew::prelude::*;
 

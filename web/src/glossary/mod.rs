@@ -12,12 +12,12 @@ mod marked_text;
 pub(crate) use find_names::split_at_names;
 pub(crate) use find_words::{Piece, entries, split};
 
-use crate::base::lab::read_json;
 use crate::base::node_names::NodeNames;
 use crate::base::writing_direction::directed;
 use crate::browser::chunk::chunk;
 use crate::browser::loader;
 use faultline_concepts::Map;
+use faultline_scenario::read_json;
 use gloo::timers::callback::Timeout;
 use std::pin::Pin;
 use std::sync::OnceLock;
@@ -43,7 +43,7 @@ static GLOSSARY: GlossaryChunk = GlossaryChunk {
     fetch: || Box::pin(fetch_map()),
     explain: explained_text::explain,
     marked: |text| marked_text::view(text, &mut |words| html! { words }),
-    unmarked: faultline_lab::markup::plain,
+    unmarked: faultline_scenario::markup::plain,
 };
 
 chunk!(glossary, crate::glossary::GLOSSARY, crate::glossary::GlossaryChunk);

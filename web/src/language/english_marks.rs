@@ -2,8 +2,8 @@
 //! reader pronounces them rightly. It watches the document, so no other part needs to know.
 //! An element with `data-own-lang` keeps the language that it was given.
 
-use faultline_lab::words::Language;
 use faultline_languages::Pack;
+use faultline_scenario::words::Language;
 use js_sys::Array;
 use wasm_bindgen::prelude::*;
 use web_sys::{MutationObserver, MutationObserverInit, MutationRecord, Node};

@@ -1,11 +1,11 @@
 //! Gets the pack of a language, and makes it the language of the page.
 
 use super::{chinese, english_marks, spanish};
-use crate::base::lab::read_json;
 use crate::browser::mount_page::add_styles;
 use crate::browser::{edits, loader};
-use faultline_lab::words::{self, Language};
 use faultline_languages::{Pack, prose};
+use faultline_scenario::read_json;
+use faultline_scenario::words::{self, Language};
 use gloo::utils::{document, document_element};
 use serde_json::Value;
 use wasm_bindgen::closure::Closure;

@@ -3,16 +3,17 @@
 
 use super::scenario_loading::LoadOutcome;
 use crate::actions::scenario_request::{SITUATION_PREFIX, ScenarioRequest};
-use crate::base::lab::{library, link, protocol_title};
 use crate::base::words;
 use crate::browser::browser_storage::{StorageKey, StoredDrafts, load_setting, remove_setting};
 use crate::browser::crash_guard::has_crashed;
 use crate::opening::scenario_loading::{load_and_read, missing_title};
 use crate::state::diagram_drafts::{self, DiagramText};
 use crate::state::drafts::{self, DraftKind};
-use faultline_lab::ask::Question;
-use faultline_lab::authoring::{OpenedDraft, open_draft};
-use faultline_lab::{DraftContent, DraftStorage, StoryDraft, diagram, script, stored_drafts};
+use faultline_ask::Question;
+use faultline_explain::authoring::{OpenedDraft, open_draft};
+use faultline_scenario::{
+    DraftContent, DraftStorage, StoryDraft, diagram, library, link, protocol_title, stored_drafts,
+};
 use std::rc::Rc;
 
 /// How many characters of a title are shown.
@@ -81,7 +82,9 @@ impl Draft {
 
     pub(crate) fn title(&self) -> String {
         let title = match &self.content {
-            Content::Script(text) => script::title(text).or_else(|| script::first_line(text)),
+            Content::Script(text) => {
+                faultline_script::title(text).or_else(|| faultline_script::first_line(text))
+            }
             Content::Diagram(text) => Some(text.name()),
             Content::Situation(protocol, text) => {
                 Some(format!("{} · {}", protocol_title(protocol), text.trim().replace('\n', " · ")))

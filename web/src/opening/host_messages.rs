@@ -2,8 +2,9 @@
 //! program: most pages are not embedded.
 
 use super::frame;
-use crate::base::lab::{EventRow, Session};
 use crate::browser::chunk::chunk;
+use faultline_scenario::EventRow;
+use faultline_session::Session;
 use faultline_wasm::host_message::{HostRequest, MessageToHost, OutgoingMessage};
 use faultline_wasm::host_message_handler as handler;
 use std::pin::Pin;

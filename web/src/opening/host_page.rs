@@ -13,7 +13,7 @@ use crate::opening::host_messages::host_messages;
 use crate::opening::local_files;
 use crate::opening::scenario_loading::{LoadOutcome, LoadSwarmPage, load_request};
 use crate::state::lab_handle::LabHandle;
-use faultline_lab::describe;
+use faultline_session::describe;
 use faultline_wasm::host_message::{HostRequest, MessageToHost, OutgoingMessage};
 use gloo::events::EventListener;
 use std::cell::RefCell;

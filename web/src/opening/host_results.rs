@@ -5,7 +5,7 @@ use crate::actions::user_actions::UserAction;
 use crate::opening::frame::post;
 use crate::opening::host_page::send_to_page;
 use crate::state::{progress, shown_run};
-use faultline_lab::course::StoryResult;
+use faultline_teaching::course::StoryResult;
 use faultline_wasm::host_message::{MessageToHost, OutgoingMessage};
 use faultline_wasm::host_message_handler as handler;
 use faultline_wasm::result_message::{self, ResultMessage, ResultRequest};

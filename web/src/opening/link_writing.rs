@@ -3,11 +3,11 @@
 
 use crate::actions::scenario_request::{Route, ScenarioRequest};
 use crate::actions::tour_place::TourPlace;
-use crate::base::lab::{Scenario, Session, link};
 use crate::browser::chunk::chunk;
-use faultline_lab::playground::carried;
-use faultline_lab::results::achievements::Achievements;
-use faultline_lab::saved;
+use faultline_explain::playground::carried;
+use faultline_scenario::{Scenario, link};
+use faultline_session::results::achievements::Achievements;
+use faultline_session::{Session, saved};
 
 /// The fragments of links.
 pub(crate) struct LinkWriterChunk {
@@ -33,7 +33,7 @@ static LINK_WRITER: LinkWriterChunk = LinkWriterChunk {
     },
     with_all_labels: |session| {
         let mut scenario = saved::scenario_until_now(session.timeline());
-        scenario.staging = faultline_lab::Staging::default();
+        scenario.staging = faultline_scenario::Staging::default();
         link::encode(&scenario)
     },
     carry: |session, title| {

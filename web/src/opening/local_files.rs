@@ -11,10 +11,10 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Blob, File, FileReader, HtmlAnchorElement, Url, window};
 use yew::Callback;
 
-pub(crate) use faultline_lab::export_text::file_name;
+pub(crate) use faultline_scenario::export_text::file_name;
 
 /// Larger files are not read, in bytes.
-const FILE_BYTES_MAX: f64 = faultline_lab::recording::BYTES_MAX as f64;
+const FILE_BYTES_MAX: f64 = faultline_foreign::recording::BYTES_MAX as f64;
 
 thread_local! {
     static LAST_NAME: Cell<String> = const { Cell::new(String::new()) };

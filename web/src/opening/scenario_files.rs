@@ -5,8 +5,8 @@ use crate::actions::scenario_request::Source;
 use crate::browser::chunk::chunk;
 use crate::opening::scenario_loading::Loading;
 use crate::opening::{local_files, traces};
-use faultline_lab::course::FileKind;
-use faultline_lab::{Scenario, ScenarioFile, decode_text};
+use faultline_scenario::{Scenario, ScenarioFile, decode_text};
+use faultline_teaching::course::FileKind;
 
 /// What the page wants to know about the bytes of a file.
 pub(crate) struct ScenarioFilesChunk {
@@ -30,7 +30,7 @@ static SCENARIO_FILES: ScenarioFilesChunk = ScenarioFilesChunk {
 
 fn scenario(bytes: &[u8]) -> Result<Scenario, String> {
     // The file may have a link to a script.
-    faultline_lab::script::enable_player();
+    faultline_scenario::script::enable_player();
     ScenarioFile::from_bytes(bytes).and_then(|file| file.scenario()).map_err(|error| {
         match local_files::is_program(&local_files::last_name()) {
             true => "it is a program: open “Your own code”, and drop it there".to_owned(),

@@ -4,7 +4,6 @@
 use crate::actions::course_place::{COURSES_LINK, PRACTICE_LINK};
 use crate::actions::scenario_request::{OpeningStatus, ScenarioRequest, Source};
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Scenario, link, missing_protocol, protocol_title};
 use crate::base::words;
 use crate::browser::run_chunks::{figures, load_protocol, sequence_diagram};
 use crate::browser::{loader, page_url};
@@ -15,8 +14,8 @@ use crate::opening::scenario_files::scenario_files;
 use crate::opening::script_player;
 use crate::opening::warnings::unknown_fragment_text;
 use crate::state::tours::TOUR_PREFIX;
-use faultline_lab::first_protocol;
-use faultline_lab::playground::{STARTS, load_playground};
+use faultline_scenario::catalogue::protocol_catalogue::{STARTS, load_playground};
+use faultline_scenario::{Scenario, first_protocol, link, missing_protocol, protocol_title};
 use gloo::timers::callback::Timeout;
 use std::cell::Cell;
 use std::pin::Pin;
@@ -214,7 +213,7 @@ async fn load_source(source: &Source, load_swarm_page: LoadSwarmPage) -> LoadOut
     if matches!(source, Source::Link(text) if link::needs_player(text))
         && !script_player::load().await
         // A tour may have brought the player too.
-        && !faultline_lab::script::has_player()
+        && !faultline_scenario::script::has_player()
     {
         return LoadOutcome::Unavailable;
     }
@@ -255,8 +254,8 @@ async fn load_source(source: &Source, load_swarm_page: LoadSwarmPage) -> LoadOut
         let _ = loader::quoted_translations().await;
     }
     let load_editor = match scenario.as_ref().map(|it| it.protocol.as_str()) {
-        Ok(faultline_lab::code::PROTOCOL) => LOAD_CODE.get(),
-        Ok(faultline_lab::diagram::PROTOCOL) => LOAD_DIAGRAM.get(),
+        Ok(faultline_scenario::guests::code::PROTOCOL) => LOAD_CODE.get(),
+        Ok(faultline_scenario::diagram::PROTOCOL) => LOAD_DIAGRAM.get(),
         _ => None,
     };
     if let Some(load_editor) = load_editor
@@ -310,7 +309,7 @@ fn read_source(source: &Source) -> Result<Scenario, String> {
         },
         // Its scenario is known only after its text is fetched.
         Source::ConceptsPage(_) => link::decode(""),
-        Source::FirstScreen => faultline_lab::first_screen_scenario(),
+        Source::FirstScreen => faultline_explain::first_screen_scenario(),
     }
     .map_err(|error| error.to_string())
 }
@@ -327,7 +326,7 @@ fn protocol_missing_for(source: &Source) -> Option<&'static str> {
 
 /// Whether a scenario may have texts whose translations are not loaded, as a copy of a tour has.
 fn may_quote_other_parts(scenario: &Scenario) -> bool {
-    let Some(language) = faultline_lab::words::language() else { return false };
+    let Some(language) = faultline_scenario::words::language() else { return false };
     let is_unknown =
         |text: &str| !text.is_empty() && !language.lacks(text) && language.text(text).is_none();
     scenario.script().is_some()

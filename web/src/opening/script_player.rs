@@ -1,11 +1,12 @@
 //! The player of scripts. A chunk of the program: most links have no script.
 
 use crate::actions::course_place;
-use crate::base::lab::Scenario;
 use crate::base::words;
 use crate::browser::chunk::chunk;
-use faultline_lab::link::{SCRIPT_PREFIX, decode};
-use faultline_lab::script::{self, Played, Remark, RemarkKind};
+use faultline_scenario::Scenario;
+use faultline_scenario::link::{SCRIPT_PREFIX, decode};
+use faultline_scenario::script::{self, Played};
+use faultline_script::{Remark, RemarkKind};
 
 /// The first line of a script that cannot happen, or else the first whose check fails.
 pub(super) struct Mistake {

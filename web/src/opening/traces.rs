@@ -2,14 +2,14 @@
 //! meets one. Nothing of them is sent anywhere, or stored.
 
 use crate::actions::scenario_request::Source;
-use crate::base::lab::RECORDING;
 use crate::browser::chunk::chunk;
 use crate::browser::loader;
 use crate::browser::run_chunks::load_protocol;
 use crate::opening::local_files;
 use crate::opening::scenario_loading::{LoadOutcome, Loading};
-use faultline_lab::course::FileKind;
-use faultline_lab::{Scenario, decode_text, recording};
+use faultline_guests::recording;
+use faultline_scenario::{Scenario, decode_text};
+use faultline_teaching::course::FileKind;
 use faultline_traces::Options;
 
 /// Makes the scenario of a text with a title.
@@ -37,7 +37,7 @@ pub(super) fn load(source: &Source) -> Option<Loading<'static>> {
     }?;
     let title = local_files::last_name();
     Some(Box::pin(async move {
-        let is_loaded = traces::load().await && load_protocol(RECORDING).await;
+        let is_loaded = traces::load().await && load_protocol(recording::PROTOCOL).await;
         match traces::loaded().filter(|_| is_loaded) {
             Some(chunk) => LoadOutcome::Scenario(Box::new((chunk.scenario)(&text, &title))),
             None => LoadOutcome::Unavailable,

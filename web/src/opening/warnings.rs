@@ -1,9 +1,10 @@
 //! What the user is told of an address or a scenario that could not be understood.
 
 use crate::actions::scenario_request::split_at_question;
-use crate::base::lab::{Session, link};
 use crate::base::words::{self, TextArgument, join_sentences};
 use crate::opening::script_player;
+use faultline_scenario::link;
+use faultline_session::Session;
 use faultline_wasm::view_options::{InvalidOption, ViewOptions, excerpt};
 
 /// A warning about the view options that could not be understood.

@@ -3,7 +3,8 @@
 use super::editor::{Editor, Msg};
 use crate::base::words::{self, TextArgument};
 use crate::state::diagram_drafts::DiagramText;
-use faultline_lab::diagram::{Clock, Edit, Event as DiagramEvent, Relation, Spot};
+use faultline_picture::event_diagram::Relation;
+use faultline_scenario::diagram::{Clock, Edit, Event as DiagramEvent, Spot};
 use web_sys::{HtmlSelectElement, HtmlTextAreaElement};
 use yew::html::Scope;
 use yew::prelude::*;

@@ -7,7 +7,6 @@ use crate::actions::page_turn::go_beyond_story;
 use crate::actions::scenario_request::{OpeningStatus, ScenarioRequest};
 use crate::actions::user_actions::{Dialog, Panel, UserAction};
 use crate::actions::{course_place, handover};
-use crate::base::lab::{Command, Scenario};
 use crate::base::words::join_sentences;
 use crate::browser::address_bar::AddressBar;
 use crate::browser::history;
@@ -17,6 +16,8 @@ use crate::dialog::OpenDialog;
 use crate::opening::host_page::{HostPage, ReceivedRequest};
 use crate::opening::scenario_loading::{open_request, request_fragment, unknown_part};
 use crate::state::column::Column;
+use faultline_scenario::Scenario;
+use faultline_session::Command;
 use faultline_wasm::host_message::{HostRequest, MessageToHost};
 use yew::Callback;
 

@@ -3,10 +3,10 @@
 use super::left_runs::{self, LeftRun};
 use crate::actions::scenario_request::WRITE_LINK;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::protocol_title;
 use crate::base::words;
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::shared_widgets::drop_down;
+use faultline_scenario::protocol_title;
 use yew::prelude::*;
 
 /// What the bar calls a run.

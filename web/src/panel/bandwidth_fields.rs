@@ -4,8 +4,8 @@ use super::change::making::from_now_on;
 use super::setting_field::{input_of, width_class};
 use super::settings::SettingsProps;
 use crate::base::words;
-use faultline_lab::settings::{self, SettingScope};
-use faultline_lab::{Bandwidth, LINK_KBPS_MAX, LINK_QUEUE_MAX};
+use faultline_explain::settings::{self, SettingScope};
+use faultline_sim::{Bandwidth, LINK_KBPS_MAX, LINK_QUEUE_MAX};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

@@ -2,9 +2,9 @@
 
 use super::{Props, event_row_classes};
 use crate::actions::user_actions::{Selection, UserAction};
-use crate::base::lab::{Command, EventRow};
 use crate::base::words;
-use faultline_lab::describe;
+use faultline_scenario::EventRow;
+use faultline_session::{Command, describe};
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -3,11 +3,13 @@
 
 use super::Props;
 use crate::actions::user_actions::{Selection, UserAction};
-use crate::base::lab::{CellState, FieldRow, NodeId, SceneMessage, SceneNode, Session, StoredIn};
 use crate::base::node_names::NodeNames;
 use crate::base::words::{self, TextArgument};
 use crate::diagram::link_state::{LinkState, link_state};
-use faultline_lab::describe;
+use faultline_kernel::{CellState, NodeId, StoredIn};
+use faultline_picture::{SceneMessage, SceneNode};
+use faultline_scenario::FieldRow;
+use faultline_session::{Session, describe};
 use yew::prelude::*;
 
 /// How many messages and how many links of a node are listed.

@@ -15,9 +15,9 @@ pub(crate) mod side_effects;
 pub(crate) mod change;
 
 use crate::actions::user_actions::{Selection, UserAction};
-use crate::base::lab::EventRow;
 use crate::state::lab_handle::{LabHandle, ViewVersion};
 use crate::widgets::shared_widgets::milestone_class;
+use faultline_scenario::EventRow;
 use yew::prelude::*;
 
 /// What a panel is given.

@@ -2,9 +2,9 @@
 
 use super::Props;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, PropertyRow};
 use crate::base::words;
-use faultline_lab::describe;
+use faultline_scenario::PropertyRow;
+use faultline_session::{Command, describe};
 use yew::prelude::*;
 
 /// The panel.

@@ -4,11 +4,13 @@
 use super::Props;
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::{LowerView, UserAction};
-use crate::base::lab::{Command, Time};
 use crate::base::words;
 use crate::views::evidence::EvidenceFigure;
-use faultline_lab::Error;
-use faultline_lab::recording::{self, Validity};
+use faultline_foreign::Validity;
+use faultline_guests::recording;
+use faultline_kernel::Time;
+use faultline_scenario::Error;
+use faultline_session::Command;
 use yew::prelude::*;
 
 /// The panel, in the place of the properties.

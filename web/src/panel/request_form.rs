@@ -1,12 +1,12 @@
 //! A form for a request of any kind to the selected node. It says as a sentence what will be asked.
 
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, NodeId};
 use crate::base::node_names::NodeNames;
 use crate::base::words;
 use crate::state::lab_handle::LabHandle;
-use faultline_lab::RequestForm as Form;
-use faultline_lab::request_form;
+use faultline_explain::{RequestForm as Form, request_form};
+use faultline_kernel::NodeId;
+use faultline_session::Command;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;

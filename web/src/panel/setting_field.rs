@@ -1,7 +1,7 @@
 //! The field of one setting: a switch, a choice or a number, and why a value was refused.
 
 use crate::base::words;
-use faultline_lab::settings::{Setting, SettingChoice, SettingRow, SettingUnit};
+use faultline_explain::settings::{Setting, SettingChoice, SettingRow, SettingUnit};
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;

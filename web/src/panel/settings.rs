@@ -7,17 +7,18 @@ use super::setting_field::SettingField;
 use super::settings_filter::{self, matches};
 use crate::actions::course_place::offers_solver;
 use crate::actions::user_actions::{Selection, UserAction};
-use crate::base::lab::NodeId;
 use crate::base::words;
 use crate::browser::chunk::chunk;
 use crate::browser::mount_page;
 use crate::state::lab_handle::LabHandle;
-use faultline_lab::settings::{
+use faultline_explain::playground;
+use faultline_explain::settings::{
     Setting, SettingRow, SettingScope, intervention_settings, knob_settings, network_parts,
     network_settings, other_settings, setting_choice, with_real_value, without_intervention,
     without_part,
 };
-use faultline_lab::{Error, playground};
+use faultline_kernel::NodeId;
+use faultline_scenario::Error;
 use std::sync::Once;
 use yew::prelude::*;
 

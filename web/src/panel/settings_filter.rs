@@ -1,10 +1,10 @@
 //! The field that narrows the list of settings.
 
 use super::setting_field::input_of;
-use crate::base::lab::Session;
 use crate::base::words::plain;
-use faultline_lab::playground;
-use faultline_lab::settings::{Setting, SettingRow};
+use faultline_explain::playground;
+use faultline_explain::settings::{Setting, SettingRow};
+use faultline_session::Session;
 use yew::prelude::*;
 
 pub(super) fn field(text: &str, typed: Callback<String>) -> Html {

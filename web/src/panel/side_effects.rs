@@ -1,10 +1,11 @@
 //! Tells the user what else has changed together with a setting.
 
 use super::setting_field::unit;
-use crate::base::lab::{Scenario, Session};
 use crate::base::words;
-use faultline_lab::playground;
-use faultline_lab::settings::{self, Setting, SettingChoice, SettingRow, SettingUnit};
+use faultline_explain::playground;
+use faultline_explain::settings::{self, Setting, SettingChoice, SettingRow, SettingUnit};
+use faultline_scenario::Scenario;
+use faultline_session::Session;
 
 /// A sentence for each knob that has given way to a setting in the changed scenario, and one about
 /// lost interventions. Of a rule that is now broken, the caution tells.
@@ -34,7 +35,7 @@ pub(crate) fn value_text(row: &SettingRow, choice: Option<&SettingChoice>, value
             words::plain(if value == 0 { "setting-off" } else { "setting-on" })
         }
         (None, SettingUnit::Millis) if value >= 10_000 => {
-            faultline_lab::words::span(faultline_lab::Span::millis(value))
+            faultline_scenario::words::span(faultline_kernel::Span::millis(value))
         }
         (None, _) => words::with_unit(value.to_string(), unit(row)),
     }

@@ -3,11 +3,13 @@
 use super::last_change::{ToldChange, use_until_read};
 use crate::actions::concepts_page::link;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, NodeId};
 use crate::base::node_names::NodeNames;
 use crate::base::words;
 use crate::glossary::{self, split_at_names};
-use faultline_lab::playground::{SentenceRow, Tone};
+use faultline_explain::playground::SentenceRow;
+use faultline_kernel::NodeId;
+use faultline_kernel::playground::Tone;
+use faultline_session::Command;
 use gloo::timers::callback::Timeout;
 use std::cell::RefCell;
 use wasm_bindgen_futures::spawn_local;

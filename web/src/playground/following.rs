@@ -2,15 +2,18 @@
 
 use super::last_change::{self, RunState, ToldChange};
 use crate::actions::course_place;
-use crate::base::lab::{Scenario, Session};
 use crate::browser::page_url;
 use crate::state::lab_handle::{LabHandle, ViewVersion, opened_runs};
-use faultline_lab::playground::gist::Gist;
-use faultline_lab::playground::{
-    ControlRow, Follower, Narration, STARTS, Tone, began_in_playground, explain_change,
-    keeping_settings, start_scene, without_advice,
+use faultline_explain::playground::gist::Gist;
+use faultline_explain::playground::{
+    ControlRow, Follower, Narration, began_in_playground, explain_change, keeping_settings,
+    without_advice,
 };
-use faultline_lab::{library_scenario, settings};
+use faultline_explain::settings;
+use faultline_kernel::playground::Tone;
+use faultline_scenario::catalogue::protocol_catalogue::{STARTS, start_scene};
+use faultline_scenario::{Scenario, library_scenario};
+use faultline_session::Session;
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -175,7 +178,7 @@ impl Followed {
         let is_new = self.setup.as_ref().is_none_or(is_outdated);
         if is_new {
             let (controls, caution) =
-                (narration.controls.clone(), lab.read(faultline_lab::playground::caution_of));
+                (narration.controls.clone(), lab.read(faultline_explain::playground::caution_of));
             self.setup = Some(Rc::new(Setup { epoch, controls, caution }));
             self.began_here =
                 lab.read(|session| began_in_playground(session.timeline().opened_scenario()));

@@ -1,13 +1,14 @@
 //! The card that someone else's run opens with: what was done, and what came of it.
 
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, Session};
 use crate::base::words;
 use crate::panel::side_effects::value_text;
-use faultline_lab::playground::gist::{Gist, gist};
-use faultline_lab::playground::{self, Narration, STARTS};
-use faultline_lab::settings::{self, SettingRow, SettingScope};
-use faultline_lab::{DisplayState, library_scenario};
+use faultline_explain::playground::gist::{Gist, gist};
+use faultline_explain::playground::{self, Narration};
+use faultline_explain::settings::{self, SettingRow, SettingScope};
+use faultline_scenario::catalogue::protocol_catalogue::STARTS;
+use faultline_scenario::library_scenario;
+use faultline_session::{Command, DisplayState, Session};
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 

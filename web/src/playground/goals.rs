@@ -2,7 +2,7 @@
 
 use crate::base::words;
 use crate::widgets::icons::{Icon, icon};
-use faultline_lab::playground::GoalRow;
+use faultline_explain::playground::GoalRow;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

@@ -3,11 +3,11 @@
 
 use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::Command;
 use crate::base::words;
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::shared_widgets::{scroll_to_line, write_down_button};
-use faultline_lab::playground::{JournalIcon, JournalLine};
+use faultline_explain::playground::{JournalIcon, JournalLine};
+use faultline_session::Command;
 use gloo::timers::callback::Timeout;
 use std::sync::Arc;
 use web_sys::Element;

@@ -1,9 +1,9 @@
 //! The control that the reader has moved last. What its new value changes takes the place of the
 //! explanation until it has been read, the reader acts again, or a property is violated.
 
-use crate::base::lab::Time;
 use crate::browser::clock::now_ms;
-use faultline_lab::playground::{ControlRow, SentenceRow};
+use faultline_explain::playground::{ControlRow, SentenceRow};
+use faultline_kernel::Time;
 use gloo::timers::callback::Timeout;
 use std::cell::{Cell, RefCell};
 use yew::prelude::*;

@@ -19,12 +19,14 @@ mod remedy;
 
 use crate::actions::allowed::Offer;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{NodeId, StoryPhase};
 use crate::browser::chunk::chunk;
 use crate::glossary::FETCH_DELAY_MS;
 use crate::state::lab_handle::LabHandle;
 use controls::Controls;
-use faultline_lab::playground::{ButtonRow, load_playground};
+use faultline_explain::playground::ButtonRow;
+use faultline_kernel::NodeId;
+use faultline_scenario::catalogue::protocol_catalogue::load_playground;
+use faultline_session::StoryPhase;
 use faultline_wasm::view_options::ViewOptions;
 use following::Setup;
 use std::cell::Cell;

@@ -1,10 +1,10 @@
 //! The protocol's buttons in the menu of a node.
 
 use crate::actions::allowed::Offer;
-use crate::base::lab::NodeId;
 use crate::base::words;
 use crate::state::lab_handle::LabHandle;
-use faultline_lab::playground::{ButtonRow, buttons_at};
+use faultline_explain::playground::{ButtonRow, buttons_at};
+use faultline_kernel::NodeId;
 
 /// See [`super::PlaygroundChunk::node_offers`].
 pub(super) fn offers(lab: &LabHandle, node: NodeId) -> Vec<Offer> {

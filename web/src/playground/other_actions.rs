@@ -1,15 +1,15 @@
 //! Replays the run without one of its actions, or with those that a branch has dropped.
 
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Scenario, Session};
 use crate::base::words;
 use crate::panel::change::making::replay_as;
 use crate::state::lab_handle::LabHandle;
-use faultline_lab::Error;
-use faultline_lab::playground::JournalLine;
-use faultline_lab::playground::other_actions::{
+use faultline_explain::playground::JournalLine;
+use faultline_explain::playground::other_actions::{
     has_dropped_actions, with_dropped_actions, without_action,
 };
+use faultline_scenario::{Error, Scenario};
+use faultline_session::Session;
 use yew::prelude::*;
 
 /// What *Without this* does to a line of the journal.

@@ -9,14 +9,15 @@ use super::remedy::RemedyButton;
 use super::{Extent, Props, following, gist, origin, other_actions};
 use crate::actions::course_place::{self, offers_solver};
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, Input};
 use crate::base::words;
 use crate::browser::{mount_page, page_url};
 use crate::panel::settings;
 use crate::state::lab_handle::{LabHandle, opened_runs};
 use crate::widgets::icons::{Icon, icon};
-use faultline_lab::playground::gist::has_senders_title;
-use faultline_lab::playground::{ButtonRow, JournalLine, Narration, fresh_start};
+use faultline_explain::playground::gist::has_senders_title;
+use faultline_explain::playground::{ButtonRow, JournalLine, Narration, fresh_start};
+use faultline_scenario::Input;
+use faultline_session::Command;
 use std::sync::{Arc, Once};
 use yew::prelude::*;
 
@@ -114,7 +115,7 @@ pub(crate) fn view_explanation(lab: &LabHandle, send: &Callback<UserAction>) -> 
     let remedy = troubled.map(|sentence| {
         html! { <RemedyButton lab={lab.clone()} {sentence} {run} send={send.clone()} /> }
     });
-    let interventions = lab.read(faultline_lab::settings::intervention_count);
+    let interventions = lab.read(faultline_explain::settings::intervention_count);
     let actions = (opened_runs(), interventions, current_line(lab, &narration));
     let (sentence, change) = (narration.explanation.clone(), following::change());
     html! {

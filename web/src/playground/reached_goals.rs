@@ -3,7 +3,6 @@
 //! Storing them is a chunk, for which a playground does not wait. A course loads it first.
 
 use crate::actions::scenario_request::ScenarioRequest;
-use crate::base::lab::{NodeId, Scenario, Session};
 use crate::browser::chunk::chunk;
 use crate::browser::clock;
 use crate::opening::link_writing::link_writer;
@@ -11,8 +10,10 @@ use crate::opening::scenario_loading::{LoadOutcome, load_and_read};
 use crate::state::lab_handle::{LabHandle, OpenRun};
 use crate::state::progress;
 use crate::state::waiting_work::WaitingWork;
-use faultline_lab::playground::load_playground;
-use faultline_lab::saved;
+use faultline_kernel::NodeId;
+use faultline_scenario::Scenario;
+use faultline_scenario::catalogue::protocol_catalogue::load_playground;
+use faultline_session::{Session, saved};
 use gloo::timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 
@@ -91,7 +92,7 @@ async fn keep_line(line: &str) -> bool {
 }
 
 fn keep_copy(run: Scenario, selected: Option<NodeId>, goal: &str) {
-    let mut events_left = faultline_lab::course::TASK_EVENTS_MAX;
+    let mut events_left = faultline_teaching::course::TASK_EVENTS_MAX;
     if let Some(keep) = goal_keeper::loaded()
         && let Ok(Some(copy)) = Session::replayed(run, &mut events_left)
     {

@@ -4,7 +4,7 @@ use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::UserAction;
 use crate::browser::page_url;
 use crate::state::lab_handle::LabHandle;
-use faultline_lab::playground::{self, SentenceRow};
+use faultline_explain::playground::{self, SentenceRow};
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -6,7 +6,7 @@ use crate::actions::keyboard_shortcuts::focus;
 use crate::base::words;
 use crate::glossary::marked;
 use crate::state::typed_texts::TypedTexts;
-use faultline_lab::problem::{Answer, Given, Part, Problem, Unreadable};
+use faultline_teaching::problem::{Answer, Given, Part, Problem, Unreadable};
 use gloo::utils::document;
 use std::rc::Rc;
 use yew::prelude::*;

@@ -1,7 +1,7 @@
 //! The field for one part of an answer.
 
 use crate::base::words;
-use faultline_lab::problem::{Item, Part, Shape, Unreadable};
+use faultline_teaching::problem::{Item, Part, Shape, Unreadable};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

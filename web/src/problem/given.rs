@@ -4,8 +4,8 @@ use crate::base::words;
 use crate::diagram::painter::lower_views::paint_shapes;
 use crate::diagram::svg_element::number;
 use crate::views::element_size::use_size;
-use faultline_lab::picture::{Colour, FONT_FAMILY, Picture, Point, Rect};
-use faultline_lab::problem::{Cell, Figure, Item, Table};
+use faultline_picture::{Colour, FONT_FAMILY, Picture, Point, Rect};
+use faultline_teaching::problem::{Cell, Figure, Item, Table};
 use yew::prelude::*;
 
 /// A figure is laid out for at least this width. With less space it scrolls.

@@ -4,10 +4,10 @@
 //! its text. Only a paragraph that changes is read aloud.
 
 use super::{position, question, task};
-use crate::base::lab::StepView;
 use crate::base::words::{self, join_sentences};
 use crate::glossary::unmarked;
-use faultline_lab::captions::Telling;
+use faultline_session::StepView;
+use faultline_session::captions::Telling;
 use yew::prelude::*;
 
 /// The region for a story as it is at this moment.

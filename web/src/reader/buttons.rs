@@ -6,11 +6,11 @@ use crate::actions::course_place;
 use crate::actions::focus_keeper::OPEN_QUESTION;
 use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, TaskState};
 use crate::base::words;
 use crate::base::writing_direction::direction_of;
 use crate::widgets::icons::{Icon, icon};
-use faultline_lab::captions::{ReaderState, Telling};
+use faultline_session::captions::{ReaderState, Telling};
+use faultline_session::{Command, TaskState};
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 

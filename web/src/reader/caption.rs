@@ -4,7 +4,7 @@ use super::{Props, question, task};
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
 use crate::glossary;
-use faultline_lab::captions::{ReaderState, Telling};
+use faultline_session::captions::{ReaderState, Telling};
 use yew::prelude::*;
 
 pub(super) fn view(props: &Props, telling: &Telling) -> Html {

@@ -16,7 +16,7 @@ use crate::base::node_names::NodeNames;
 use crate::base::words;
 use crate::widgets::shared_widgets::scroll_story_to;
 use buttons::use_just_changed;
-use faultline_lab::captions::Telling;
+use faultline_session::captions::Telling;
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -3,12 +3,12 @@
 use crate::actions::course_place;
 use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, QuestionView};
 use crate::base::words::{self, TextArgument};
 use crate::base::writing_direction::isolated;
 use crate::browser::page_url;
 use crate::glossary::{marked, unmarked};
-use faultline_lab::captions::{ReaderState, Telling};
+use faultline_session::captions::{ReaderState, Telling};
+use faultline_session::{Command, QuestionView};
 use yew::prelude::*;
 
 pub(super) fn view(

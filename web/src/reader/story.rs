@@ -4,11 +4,12 @@ use super::{Button, Layout, Reader, position};
 use crate::actions::course_place;
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::{Panel, UserAction};
-use crate::base::lab::{Command, link::library_link};
 use crate::base::node_names::NodeNames;
 use crate::base::words;
 use crate::base::writing_direction::direction_of;
-use faultline_lab::captions::{ReaderState, Telling};
+use faultline_scenario::link::library_link;
+use faultline_session::Command;
+use faultline_session::captions::{ReaderState, Telling};
 use yew::prelude::*;
 
 /// The story of a run or a swarm.

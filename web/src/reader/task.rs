@@ -2,10 +2,10 @@
 
 use crate::actions::course_place;
 use crate::actions::user_actions::{Dialog, UserAction};
-use crate::base::lab::{Command, TaskState, TaskView};
 use crate::base::words;
 use crate::glossary::marked;
-use faultline_lab::open_task::Slider;
+use faultline_session::open_task::Slider;
+use faultline_session::{Command, TaskState, TaskView};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

@@ -3,9 +3,10 @@
 use super::Props;
 use super::editor::{Editor, Notice};
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, Time};
 use crate::base::words;
 use crate::reader::position;
+use faultline_kernel::Time;
+use faultline_session::Command;
 use yew::Context;
 
 impl Editor {

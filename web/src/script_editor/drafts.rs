@@ -5,7 +5,7 @@ use super::examples;
 use crate::actions::scenario_request::WRITE_LINK;
 use crate::browser::browser_storage::tab_storage;
 use crate::state::drafts::{Draft, DraftKind, OpenDraft};
-use faultline_lab::script;
+use faultline_scenario::script;
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -90,7 +90,9 @@ pub(super) fn open_text() -> Option<Rc<str>> {
 /// The fragment that leads back to the text. Without storage it has to carry that.
 pub(super) fn fragment() -> Option<String> {
     match OPEN.with_borrow(Clone::clone) {
-        Some((text, false)) => (text.len() <= script::BYTES_MAX).then(|| script::link(&text)),
+        Some((text, false)) => {
+            (text.len() <= faultline_script::BYTES_MAX).then(|| script::link(&text))
+        }
         _ => Some(WRITE_LINK.to_owned()),
     }
 }

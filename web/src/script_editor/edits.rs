@@ -2,9 +2,11 @@
 
 use super::editor::{Editor, Msg, Notice};
 use super::picture_actions::{line_of_input, needs_time};
-use crate::base::lab::{Input, NodeId, Session, Time};
 use crate::base::words;
-use faultline_lab::script::{self, RemarkKind};
+use faultline_kernel::{NodeId, Time};
+use faultline_scenario::{Input, script};
+use faultline_script::RemarkKind;
+use faultline_session::Session;
 use gloo::timers::callback::Timeout;
 use yew::Context;
 

@@ -2,11 +2,10 @@
 
 use super::drafts;
 use crate::actions::keyboard_shortcuts::close_drop_down;
-use crate::base::lab::protocol_title;
 use crate::base::words;
 use crate::base::writing_direction::direction_of;
 use crate::widgets::shared_widgets::drop_down;
-use faultline_lab::script;
+use faultline_scenario::{protocol_title, script};
 use yew::prelude::*;
 
 /// How many characters of a line name a script.
@@ -29,7 +28,7 @@ pub(super) fn has(text: &str) -> bool {
 
 /// The title of a script, or else its first line.
 pub(super) fn name(text: &str) -> String {
-    let name = script::title(text).or_else(|| script::first_line(text));
+    let name = faultline_script::title(text).or_else(|| faultline_script::first_line(text));
     name.as_deref().unwrap_or(text.trim()).chars().take(NAME_CHARS_MAX).collect()
 }
 

@@ -1,8 +1,9 @@
 //! The field in which a script is written: the editor of `web/editor/script.js`.
 
 use crate::base::words;
-use faultline_lab::picture::is_right_to_left;
-use faultline_lab::script::{self, Continuation, LineKind, OutlineLine};
+use faultline_picture::is_right_to_left;
+use faultline_scenario::script;
+use faultline_script::{Continuation, LineKind, OutlineLine};
 use serde_json::{Value, json};
 use std::ops::Deref;
 use wasm_bindgen::prelude::*;

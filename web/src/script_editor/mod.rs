@@ -20,10 +20,10 @@ mod written_down;
 
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::{Tool, UserAction};
-use crate::base::lab::Session;
 use crate::browser::chunk::chunk;
 use crate::opening::scenario_loading::{LoadOutcome, Loading};
 use crate::state::lab_handle::{LabHandle, ViewVersion};
+use faultline_session::Session;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -1,7 +1,8 @@
 //! Which moment of the run belongs to which line of a script.
 
-use crate::base::lab::Time;
-use faultline_lab::script::{LineKind, OutlineLine, Played};
+use faultline_kernel::Time;
+use faultline_scenario::script::Played;
+use faultline_script::{LineKind, OutlineLine};
 
 /// The author of a timed script can go beyond its end by a quarter of it, and by at least this.
 const BEYOND_US_MIN: u64 = 500_000;

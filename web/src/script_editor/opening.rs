@@ -6,7 +6,7 @@ use crate::base::words;
 use crate::browser::run_chunks::{load_protocol, sequence_diagram};
 use crate::browser::{mount_page, page_url};
 use crate::opening::scenario_loading::LoadOutcome;
-use faultline_lab::{ScenarioFile, script};
+use faultline_scenario::{ScenarioFile, script};
 use std::cell::RefCell;
 use std::sync::Once;
 
@@ -81,7 +81,8 @@ fn wrong_script(source: &Source) -> Option<String> {
 /// The protocol that has to be loaded before a text is played. That holds for the first protocol
 /// too, because any line may ask for a view whose figure is not in the first load.
 pub(super) fn missing_protocol(text: &str) -> Option<&'static str> {
-    let protocol = script::protocol(Some(text).filter(|it| it.len() <= script::BYTES_MAX)?)?;
+    let protocol =
+        script::protocol(Some(text).filter(|it| it.len() <= faultline_script::BYTES_MAX)?)?;
     LOADED.with_borrow(|loaded| (!loaded.contains(&protocol)).then_some(protocol))
 }
 

@@ -1,12 +1,15 @@
 //! The tools above the picture, and the line that an action in it adds to the script.
 
 use crate::actions::user_actions::{Tool, UserAction};
-use crate::base::lab::{Input, NodeId, Session};
 use crate::base::words;
 use crate::stage::tools::tool_button;
 use crate::state::lab_handle::LabHandle;
 use crate::widgets::icons::Icon;
-use faultline_lab::{describe, request_form, script, writing};
+use faultline_explain::request_form;
+use faultline_kernel::NodeId;
+use faultline_lab::writing;
+use faultline_scenario::{Input, script};
+use faultline_session::{Session, describe};
 use yew::prelude::*;
 
 /// The largest value that a new request gets.

@@ -1,7 +1,7 @@
 //! What the editor says about lines: at each of them, and in one sentence below the text.
 
 use crate::base::words;
-use faultline_lab::script::{Remark, RemarkKind};
+use faultline_script::{Remark, RemarkKind};
 use serde_json::Value;
 
 /// The remarks as `web/editor/script-remarks.js` takes them. An error in the line that is being

@@ -5,7 +5,6 @@ use super::examples::{self, Examples};
 use super::name_dialog::NameDialog;
 use super::{Props, drafts, remarks};
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, protocol_title};
 use crate::base::words;
 use crate::dialog::manual;
 use crate::opening::banners::loading_text;
@@ -14,6 +13,8 @@ use crate::widgets::icons::{Icon, icon};
 use crate::widgets::playback_controls::round_button;
 use crate::widgets::shared_widgets::close_button;
 use crate::widgets::timeline::Timeline;
+use faultline_scenario::protocol_title;
+use faultline_session::Command;
 use yew::prelude::*;
 
 impl Editor {

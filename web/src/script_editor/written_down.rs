@@ -3,8 +3,9 @@
 use super::opening;
 use crate::actions::scenario_request::{OpeningStatus, ScenarioRequest};
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Session, Time};
+use faultline_kernel::Time;
 use faultline_lab::writing;
+use faultline_session::Session;
 use std::cell::RefCell;
 use std::rc::Rc;
 

@@ -4,11 +4,11 @@ use super::parts;
 use super::slices::Slices;
 use crate::actions::keyboard_shortcuts::focus;
 use crate::answer::{AnswerCard, PaneProps, play_button};
-use crate::base::lab::Scenario;
 use crate::base::words;
 use crate::why::CodeLine;
-use faultline_lab::ask::changes::{self, Change, Finding, Inquiry, Verdict};
-use faultline_lab::why::{AlgorithmLine, Wording, algorithm_lines};
+use faultline_ask::changes::{self, Change, Finding, Inquiry, Verdict};
+use faultline_explain::why::{AlgorithmLine, Wording, algorithm_lines};
+use faultline_scenario::Scenario;
 use std::cell::RefCell;
 use yew::prelude::*;
 

@@ -2,7 +2,7 @@
 //! through the bars.
 
 use crate::base::words;
-use faultline_lab::swarm::group_digits;
+use faultline_scenario::base::typography::group_digits;
 use yew::prelude::*;
 
 /// The axis shows at least this many powers of ten, so that most searches have the same scale.

@@ -2,13 +2,15 @@
 
 use super::method::{Change, Method, RuleOption};
 use super::{depth_chart, parts};
-use crate::base::lab::{Scenario, Session};
 use crate::base::words;
 use crate::dialog::save_chart::SaveChart;
-use faultline_lab::explore::{
-    self, Bound, CounterExample, Network, Outcome, PAGE_BYTES_MAX, Question, Rule, Search,
+use faultline_analysis::explore::{
+    self, Bound, CounterExample, Outcome, PAGE_BYTES_MAX, Question, Rule, Search,
 };
-use faultline_lab::settings::{self, Setting};
+use faultline_explain::settings::{self, Setting};
+use faultline_kernel::questions::Network;
+use faultline_scenario::Scenario;
+use faultline_session::Session;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -48,7 +50,7 @@ impl EveryOrder {
         self.more_bounds = self.question().more_bounds();
     }
 
-    fn start_search(&self) -> Result<Search, faultline_lab::Error> {
+    fn start_search(&self) -> Result<Search, faultline_scenario::Error> {
         let mut question = self.question().clone();
         let defaults = question.more_bounds();
         for bound in self.more_bounds.iter().filter(|bound| !defaults.contains(bound)) {

@@ -1,7 +1,8 @@
 //! What “Can it break?” needs of a search, whether that tries random runs or every order.
 
-use crate::base::lab::{Scenario, Session};
-use faultline_lab::explore::Network;
+use faultline_kernel::questions::Network;
+use faultline_scenario::Scenario;
+use faultline_session::Session;
 use yew::prelude::*;
 
 /// A question, its search while that runs, and then its answer.

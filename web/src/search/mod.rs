@@ -17,7 +17,7 @@ use crate::base::words;
 use crate::browser::mount_page::add_styles;
 use break_pane::BreakPane;
 use change_pane::ChangePane;
-use faultline_lab::ask::{changes, spread};
+use faultline_ask::{changes, spread};
 use spread_pane::SpreadPane;
 use yew::prelude::*;
 

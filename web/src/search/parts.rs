@@ -1,8 +1,9 @@
 //! The parts that several searches show.
 
 use super::method::{Change, RuleOption};
-use crate::base::lab::{Scenario, Time};
 use crate::base::words;
+use faultline_kernel::Time;
+use faultline_scenario::Scenario;
 use std::rc::Rc;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;

@@ -2,12 +2,12 @@
 
 use super::method::{Change, Method, RuleOption};
 use super::parts;
-use crate::base::lab::{PropertyRow, Scenario, Session};
 use crate::base::words;
-use faultline_lab::describe;
-use faultline_lab::random_question::{FoundRun, RandomQuestion};
-use faultline_lab::settings::{SettingRow, SettingUnit};
-use faultline_lab::violation_search::{SearchState, ViolationSearch};
+use faultline_analysis::random_question::{FoundRun, RandomQuestion};
+use faultline_analysis::violation_search::{SearchState, ViolationSearch};
+use faultline_explain::settings::{SettingRow, SettingUnit};
+use faultline_scenario::{PropertyRow, Scenario};
+use faultline_session::{Session, describe};
 use yew::prelude::*;
 
 pub(super) struct RandomRuns {

@@ -3,9 +3,9 @@
 use crate::base::words;
 use crate::diagram::geometry::Rect;
 use crate::diagram::painter::lower_views::{paint_shapes, paint_with};
-use faultline_lab::ask::spread::Finding;
-use faultline_lab::lower_views::{Chart, Id, Role, Series, ViewMark};
-use faultline_lab::picture::Colour;
+use faultline_ask::spread::Finding;
+use faultline_picture::Colour;
+use faultline_picture::lower_views::{Chart, Id, Role, Series, ViewMark};
 use yew::prelude::*;
 
 /// The drawing in its own units. The style sheet stretches it.

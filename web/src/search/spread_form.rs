@@ -2,8 +2,8 @@
 
 use super::parts;
 use crate::base::words;
-use faultline_lab::ask::spread::{Direction, Gossip};
-use faultline_lab::swarm::group_digits;
+use faultline_ask::spread::{Direction, Gossip};
+use faultline_scenario::base::typography::group_digits;
 use std::ops::RangeInclusive;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -62,7 +62,7 @@ impl Form {
 
     fn number(&self, index: usize) -> Result<u32, String> {
         let (label, range) = &FIELDS[index];
-        let number = faultline_lab::whole_number(&self.numbers[index]);
+        let number = faultline_scenario::whole_number(&self.numbers[index]);
         let number = number.and_then(|number| u32::try_from(number).ok());
         number.filter(|number| range.contains(number)).ok_or_else(|| {
             let [min, max] = [*range.start(), *range.end()].map(|end| group_digits(end.into()));

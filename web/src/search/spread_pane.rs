@@ -6,7 +6,7 @@ use super::{parts, spread_chart};
 use crate::answer::{AnswerCard, PaneProps, play_button};
 use crate::base::words;
 use crate::dialog::save_chart::SaveChart;
-use faultline_lab::ask::spread::{Finding, Inquiry};
+use faultline_ask::spread::{Finding, Inquiry};
 use yew::prelude::*;
 
 pub(super) struct SpreadPane {

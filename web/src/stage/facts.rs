@@ -3,11 +3,11 @@
 
 use crate::actions::course_place::is_graded;
 use crate::actions::user_actions::Selection;
-use crate::base::lab::{NodeId, Session};
 use crate::browser::chunk::chunk;
-use faultline_lab::DisplayState;
-use faultline_lab::cards::{self, Card, Foresight};
-use faultline_lab::playground::{KnobOffer, knobs_at};
+use faultline_explain::cards::{self, Card, Foresight};
+use faultline_explain::playground::{KnobOffer, knobs_at};
+use faultline_kernel::NodeId;
+use faultline_session::{DisplayState, Session};
 
 /// The functions of the chunk.
 pub(crate) struct FactsChunk {

@@ -9,12 +9,12 @@ pub(crate) mod tools;
 
 use crate::actions::allowed::{Allowed, Inspection, Offer};
 use crate::actions::user_actions::{LowerView, Selection, Tool, UserAction};
-use crate::base::lab::NodeId;
 use crate::base::words;
 use crate::browser::live_region::Announcement;
 use crate::diagram::painter::Painter;
 use crate::diagram::svg_element::{add_element, set};
 use crate::state::lab_handle::{LabHandle, ViewVersion};
+use faultline_kernel::NodeId;
 use handling::{HandlingProps, stage_handling};
 use node_buttons::NodeButtons;
 use std::cell::RefCell;

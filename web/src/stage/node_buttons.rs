@@ -3,10 +3,13 @@
 use super::arrow_keys::{Sweep, direction_of};
 use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::{Selection, UserAction};
-use crate::base::lab::{Condition, NodeId, SceneNode};
 use crate::base::node_names::NodeNames;
 use crate::base::words::{self, TextArgument};
-use faultline_lab::{describe, settings};
+use faultline_explain::settings;
+use faultline_kernel::NodeId;
+use faultline_picture::SceneNode;
+use faultline_session::describe;
+use faultline_sim::Condition;
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;

@@ -3,10 +3,10 @@
 use super::{Props, Slots};
 use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::{Tool, UserAction};
-use crate::base::lab::{Command, Input};
 use crate::base::words;
 use crate::widgets::icons::{Icon, icon};
-use faultline_lab::describe;
+use faultline_scenario::Input;
+use faultline_session::{Command, describe};
 use yew::prelude::*;
 
 /// The protocol's actions or else Request, then Partition, Crash, Step by step and Heal.

@@ -1,8 +1,8 @@
 //! The drafts of diagrams. Only chunks use it.
 
-use crate::base::lab::read_json;
 use crate::browser::browser_storage::local_storage;
 use crate::state::drafts::{Draft, DraftKind, OpenDraft};
+use faultline_scenario::read_json;
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 

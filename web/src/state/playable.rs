@@ -1,9 +1,10 @@
 //! What a run of events and a swarm have in common for the page that plays them.
 
-use crate::base::lab::{Command, Session, Tempo, Time};
 use crate::browser::page_url;
-use faultline_lab::Error;
-use faultline_lab::swarm::SwarmSession;
+use faultline_analysis::swarm::SwarmSession;
+use faultline_kernel::Time;
+use faultline_scenario::Error;
+use faultline_session::{Command, Session, Tempo};
 use faultline_wasm::view_options::ViewOptions;
 
 /// A session of either kind. The first six methods are its own.

@@ -10,7 +10,7 @@ use crate::browser::browser_storage::{
 };
 use crate::browser::persistence::ends_with_browser;
 use crate::browser::unsaved_work::{self, Unsaved};
-use faultline_lab::course::{Progress, StudentId};
+use faultline_teaching::course::{Progress, StudentId};
 use gloo::events::EventListener;
 use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};

@@ -2,12 +2,12 @@
 
 use crate::actions::course_place;
 use crate::actions::tour_place::TourPlace;
-use crate::base::lab::Scenario;
 use crate::state::lab_handle::LabHandle;
-use faultline_lab::course::{Item, StoryResult};
-use faultline_lab::results::story_result;
-use faultline_lab::saved;
-use faultline_lab::swarm::SwarmSession;
+use faultline_analysis::swarm::SwarmSession;
+use faultline_scenario::Scenario;
+use faultline_session::results::story_result;
+use faultline_session::saved;
+use faultline_teaching::course::{Item, StoryResult};
 use std::cell::{Cell, RefCell};
 
 thread_local! {

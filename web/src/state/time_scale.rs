@@ -1,6 +1,6 @@
 //! The scale of the timeline of a run without a story, which grows in steps as time passes.
 
-use crate::base::lab::Time;
+use faultline_kernel::Time;
 
 /// While no event happens, the panels follow the time in this many steps along the timeline.
 const STEPS: u64 = 50;

@@ -2,8 +2,8 @@
 //! this is in the first load.
 
 use crate::browser::browser_storage::local_storage;
-use faultline_lab::tour::SUBJECTS;
-pub(crate) use faultline_lab::tour::{LISTINGS, Listing};
+use faultline_teaching::tour::SUBJECTS;
+pub(crate) use faultline_teaching::tour::{LISTINGS, Listing};
 
 /// What the fragment of a tour begins with. Its id follows.
 pub(crate) const TOUR_PREFIX: &str = "tour=";

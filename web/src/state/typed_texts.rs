@@ -2,7 +2,7 @@
 
 use crate::browser::browser_storage::{Storage, local_storage, tab_storage};
 use crate::browser::unsaved_work::{self, Unsaved};
-use faultline_lab::read_json;
+use faultline_scenario::read_json;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 

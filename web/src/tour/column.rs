@@ -8,13 +8,13 @@ use crate::actions::focus_keeper::OPEN_QUESTION;
 use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::tour_place::TourPlace;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, TaskState, Tempo};
 use crate::base::words;
 use crate::browser::page_url;
 use crate::glossary::marked;
 use crate::reader::{Button, Layout, Reader, STOPPING_MS};
 use crate::state::lab_handle::{LabHandle, opened_runs};
-use faultline_lab::captions::{ReaderState, Telling};
+use faultline_session::captions::{ReaderState, Telling};
+use faultline_session::{Command, TaskState, Tempo};
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 

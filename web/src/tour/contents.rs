@@ -12,10 +12,10 @@ pub(super) const CHAPTER: &str = "&chapter=";
 
 /// A tour.
 #[derive(Clone, Copy)]
-pub(super) struct Tour(faultline_lab::tour::Tour);
+pub(super) struct Tour(faultline_teaching::tour::Tour);
 
 impl Deref for Tour {
-    type Target = faultline_lab::tour::Tour;
+    type Target = faultline_teaching::tour::Tour;
 
     fn deref(&self) -> &Self::Target {
         &self.0

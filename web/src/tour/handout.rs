@@ -6,7 +6,7 @@ use crate::browser::clock::end_of_task;
 use crate::browser::run_chunks::load_protocol;
 use crate::dialog::share::HandoutContent;
 use crate::opening::scenario_loading::load_views;
-use faultline_lab::script;
+use faultline_scenario::script;
 use std::rc::Rc;
 
 /// Plays the scripts. Returns nothing if a part of the program could not be loaded.

@@ -6,10 +6,10 @@ use crate::actions::course_place;
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::tour_place::TourPlace;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::Scenario;
 use crate::base::words;
 use crate::reader::Button;
-use faultline_lab::captions::{ReaderState, Telling};
+use faultline_scenario::Scenario;
+use faultline_session::captions::{ReaderState, Telling};
 use std::cell::Cell;
 use yew::prelude::*;
 

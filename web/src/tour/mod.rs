@@ -17,11 +17,11 @@ mod what_if;
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::tour_place::TourPlace;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::Scenario;
 use crate::browser::chunk::chunk;
 use crate::dialog::share::TourTargets;
 use crate::opening::scenario_loading::{LoadOutcome, LoadTour, Loading};
 use crate::state::lab_handle::{LabHandle, ViewVersion};
+use faultline_scenario::Scenario;
 use yew::prelude::*;
 
 /// What the column of a tour is given.

@@ -5,14 +5,13 @@ use super::homework::{COURSE, without_spoilers};
 use super::record::Record;
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::tour_place::TourPlace;
-use crate::base::lab::{Scenario, link};
 use crate::base::words;
 use crate::browser::run_chunks::load_protocol;
 use crate::browser::{mount_page, page_url};
 use crate::glossary::glossary;
 use crate::opening::scenario_loading::{LoadOutcome, load_views, request_fragment};
 use crate::state::tours::{Listing, SYSTEM, TOUR_PREFIX};
-use faultline_lab::script;
+use faultline_scenario::{Scenario, link, script};
 use faultline_wasm::view_options::excerpt;
 use std::sync::Once;
 

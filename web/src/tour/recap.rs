@@ -8,7 +8,7 @@ use crate::base::words;
 use crate::reader::Button;
 use crate::state::tours;
 use crate::widgets::shared_widgets::open_playground;
-use faultline_lab::problem::kind_title;
+use faultline_teaching::problem::kind_title;
 use yew::prelude::*;
 
 /// It opens the next tour, or the playground after the last one.

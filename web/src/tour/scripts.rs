@@ -1,7 +1,7 @@
 //! Each tour's scripts are a chunk of their own, such as `tour_raft`.
 
 use crate::browser::chunk::chunk;
-use faultline_lab::tour::Tour;
+use faultline_teaching::tour::Tour;
 
 /// The tour with this id, once it is loaded.
 pub(crate) fn loaded(id: &str) -> Option<Tour> {
@@ -10,7 +10,7 @@ pub(crate) fn loaded(id: &str) -> Option<Tour> {
 
 macro_rules! tour_chunks {
     ($(($id:literal, $chunk:ident, $tour:path))*) => {
-        $(chunk!($chunk, $tour, faultline_lab::tour::Tour);)*
+        $(chunk!($chunk, $tour, faultline_teaching::tour::Tour);)*
 
         /// Like [`loaded`], without the edits that `cargo xtask serve` has sent.
         pub(super) fn compiled(id: &str) -> Option<Tour> {

@@ -4,10 +4,10 @@ use super::contents::Tour;
 use super::opening::load_place;
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::tour_place::TourPlace;
-use crate::base::lab::{Scenario, link};
 use crate::browser::page_url;
 use crate::opening::scenario_loading::{LoadOutcome, request_fragment};
 use crate::state::tours::Listing;
+use faultline_scenario::{Scenario, link};
 
 /// Puts the run of such a link back into its tour. If that has changed, or cannot be loaded, the
 /// run opens by itself. A frame shows the what-if as a story, without the rest of the tour.

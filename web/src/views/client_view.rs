@@ -4,16 +4,18 @@
 use super::element_size::use_size;
 use super::lower_view::LowerViewProps;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, Time};
 use crate::base::words;
 use crate::diagram::painter::lower_views::{paint_shapes, paint_with};
 use crate::diagram::svg_element::number;
 use crate::widgets::shared_widgets::close_button;
-use faultline_lab::lower_views::{Id, Operation, ViewMark, lay_out_operations};
-use faultline_lab::picture::Colour;
-use faultline_lab::{
-    ClientOperation, Linearizability, OperationResult, Party, client_operations, recording,
-};
+use faultline_analysis::client_operations;
+use faultline_guests::recording;
+use faultline_kernel::Time;
+use faultline_picture::Colour;
+use faultline_picture::lower_views::{Id, Operation, ViewMark, lay_out_operations};
+use faultline_scenario::{ClientOperation, Linearizability, OperationResult};
+use faultline_session::Command;
+use faultline_sim::Party;
 use yew::prelude::*;
 
 /// How many operations are shown at most: the last ones.

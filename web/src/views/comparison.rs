@@ -8,16 +8,17 @@
 
 use super::lower_view::LowerViewProps;
 use crate::actions::user_actions::{OtherRun, UserAction};
-use crate::base::lab::{CellState, Command, Scenario, Session};
 use crate::base::node_names::NodeNames;
 use crate::base::words;
 use crate::browser::run_chunks::load_protocol;
 use crate::diagram::painter::Painter;
 use crate::state::lab_handle::{LabHandle, OpenRun};
 use crate::widgets::shared_widgets::close_button;
-use faultline_lab::{
-    Cost, Span, UnlikeEntry, comparison, describe, other_protocol, saved, settings,
-};
+use faultline_analysis::{Cost, UnlikeEntry, comparison, other_protocol};
+use faultline_explain::settings;
+use faultline_kernel::{CellState, Span};
+use faultline_scenario::Scenario;
+use faultline_session::{Command, Session, describe, saved};
 use gloo::render::{AnimationFrame, request_animation_frame};
 use std::cell::Cell;
 use wasm_bindgen::JsCast;

@@ -4,13 +4,16 @@
 
 use super::lower_view::LowerViewProps;
 use crate::actions::user_actions::{Selection, UserAction};
-use crate::base::lab::{Condition, RoleShape, SceneNode};
 use crate::base::words;
 use crate::diagram::svg_element::hue;
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::shared_widgets::close_button;
-use faultline_lab::describe;
-use faultline_lab::lower_views::{self, RowHeading, Table, TableCell};
+use faultline_kernel::RoleShape;
+use faultline_lab::lower_views;
+use faultline_picture::SceneNode;
+use faultline_picture::lower_views::{RowHeading, Table, TableCell};
+use faultline_session::describe;
+use faultline_sim::Condition;
 use yew::prelude::*;
 
 /// How many columns there are at most.

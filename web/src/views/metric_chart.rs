@@ -2,16 +2,17 @@
 
 use super::lower_view::LowerViewProps;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, Time};
 use crate::base::words;
 use crate::diagram::geometry::Rect;
 use crate::diagram::painter::lower_views::paint;
 use crate::diagram::pointer_place::share_of_width;
 use crate::widgets::branch_lanes::branch_lanes;
 use crate::widgets::shared_widgets::close_button;
-use faultline_lab::describe;
-use faultline_lab::lower_views::{Chart, Series};
-use faultline_lab::metrics::{self, MetricDescription, MetricOverTime, rounded};
+use faultline_analysis::metrics::{self, MetricOverTime, rounded};
+use faultline_kernel::Time;
+use faultline_picture::lower_views::{Chart, Series};
+use faultline_scenario::base::metric_description::MetricDescription;
+use faultline_session::{Command, describe};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlSelectElement, MouseEvent};
 use yew::prelude::*;

@@ -5,7 +5,6 @@
 use super::element_size::use_size;
 use super::lower_view::LowerViewProps;
 use crate::actions::user_actions::{Selection, UserAction};
-use crate::base::lab::{Command, MarkLevel, Time};
 use crate::base::words;
 use crate::diagram::geometry::Point;
 use crate::diagram::hit_test::distance;
@@ -13,8 +12,12 @@ use crate::diagram::painter::lower_views::{paint, paint_selected};
 use crate::diagram::pointer_place::pointer_place;
 use crate::state::lab_handle::LabHandle;
 use crate::widgets::shared_widgets::close_button;
-use faultline_lab::lower_views::{self, Drawing, Id, Role, SpaceTimeDiagram, ViewMark};
-use faultline_lab::{Span, describe, recording};
+use faultline_guests::recording;
+use faultline_kernel::{Span, Time};
+use faultline_lab::lower_views;
+use faultline_picture::lower_views::{Drawing, Id, Role, SpaceTimeDiagram, ViewMark};
+use faultline_session::{Command, describe};
+use faultline_sim::MarkLevel;
 use gloo::render::request_animation_frame;
 use std::cell::Cell;
 use std::rc::Rc;
@@ -224,8 +227,9 @@ impl PointedEvent {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use faultline_lab::picture::Shape;
-    use faultline_lab::{Session, library_scenario};
+    use faultline_picture::Shape;
+    use faultline_scenario::library_scenario;
+    use faultline_session::Session;
 
     #[test]
     fn the_event_at_a_place_is_the_one_drawn_there() {

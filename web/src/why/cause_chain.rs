@@ -1,11 +1,12 @@
 //! The causes of an event as text. A click on a cause goes to its moment.
 
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, EventRow, MarkLevel};
 use crate::base::words;
 use crate::panel::event_row_classes;
 use crate::state::lab_handle::{LabHandle, ViewVersion};
-use faultline_lab::describe;
+use faultline_scenario::EventRow;
+use faultline_session::{Command, describe};
+use faultline_sim::MarkLevel;
 use yew::prelude::*;
 
 /// What the chain is given.

@@ -2,7 +2,7 @@
 
 use crate::actions::keyboard_shortcuts::focus;
 use crate::base::words;
-use faultline_lab::why::{AlgorithmLine, Wording};
+use faultline_explain::why::{AlgorithmLine, Wording};
 use yew::prelude::*;
 
 /// What a line is given.

@@ -13,7 +13,7 @@ use crate::base::words;
 use crate::browser::chunk::chunk;
 use crate::browser::mount_page;
 use crate::state::lab_handle::{LabHandle, ViewVersion};
-use faultline_lab::why;
+use faultline_explain::why;
 use panel::WhyPanel;
 use std::sync::Once;
 use yew::prelude::*;

@@ -13,9 +13,9 @@ use crate::stage::facts;
 use crate::state::lab_handle::ViewVersion;
 use crate::views::element_size::use_size;
 use crate::widgets::shared_widgets::close_button;
-use faultline_lab::describe;
-use faultline_lab::picture::{Explanation, FONT_FAMILY, Point, Shape, Subject};
-use faultline_lab::why::{self, Algorithm, SequenceDiagram};
+use faultline_explain::why::{self, Algorithm, SequenceDiagram};
+use faultline_picture::{Explanation, FONT_FAMILY, Point, Shape, Subject};
+use faultline_session::describe;
 use web_sys::Element;
 use yew::prelude::*;
 

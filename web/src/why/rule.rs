@@ -3,15 +3,15 @@
 use super::CodeLine;
 use crate::actions::course_place::offers_solver;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Scenario, Session};
 use crate::base::words;
 use crate::panel::change::making::replay_as;
 use crate::state::lab_handle::LabHandle;
 use crate::widgets::shared_widgets::scroll_to_line;
-use faultline_lab::ask::changes;
-use faultline_lab::settings::Setting;
-use faultline_lab::why::{self, Algorithm, RuleSwitch, Wording};
-use faultline_lab::{Error, describe};
+use faultline_ask::changes;
+use faultline_explain::settings::Setting;
+use faultline_explain::why::{self, Algorithm, RuleSwitch, Wording};
+use faultline_scenario::{Error, Scenario};
+use faultline_session::{Session, describe};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

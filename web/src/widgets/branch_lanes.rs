@@ -1,7 +1,9 @@
 //! Arranges the branches of a run on the timeline: the current one is on the first lane with its
 //! whole past, and the others branch off below.
 
-use crate::base::lab::{BranchRow, MarkLevel, Time};
+use faultline_kernel::Time;
+use faultline_scenario::BranchRow;
+use faultline_sim::MarkLevel;
 
 /// One line on the timeline.
 #[derive(Clone, PartialEq, Debug)]
@@ -91,7 +93,8 @@ fn marks(row: &BranchRow, until: Time) -> Vec<(MarkLevel, Time)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use faultline_lab::{Moment, TimelineMark};
+    use faultline_picture::Moment;
+    use faultline_scenario::TimelineMark;
 
     fn branch(id: u32, forked_at: Option<(u32, u64)>, end: u64, marks: &[u64]) -> BranchRow {
         let moment = |time| Moment { events: 0, time: Time(time) };

@@ -1,14 +1,15 @@
 //! What happens in every frame: virtual time advances and the diagram is drawn. The clock and
 //! the panels follow less often.
 
-use crate::base::lab::Session;
 use crate::base::words;
 use crate::diagram::svg_element::{set, set_text};
 use crate::state::lab_handle::{LabHandle, ViewVersion};
 use crate::widgets::playback_controls::PlaybackRefs;
 use crate::widgets::timeline;
 use core::sync::atomic::{AtomicBool, Ordering};
-use faultline_lab::{TimeScale, describe, recording};
+use faultline_foreign::TimeScale;
+use faultline_guests::recording;
+use faultline_session::{Session, describe};
 use web_sys::Element;
 
 /// While playing, the panels and the clock are redrawn at most this often, in milliseconds. Nobody

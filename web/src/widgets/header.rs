@@ -3,14 +3,15 @@
 use crate::actions::course_place::{PRACTICE_LINK, offers_solver};
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::{Dialog, UserAction};
-use crate::base::lab::{link::library_link, protocol_title};
 use crate::base::words;
 use crate::base::writing_direction::direction_of;
 use crate::browser::loader;
 use crate::state::tours;
 use crate::widgets::icons::{Icon, icon};
-use faultline_lab::listings::FEATURED;
-use faultline_lab::playground::start_scene;
+use faultline_scenario::catalogue::protocol_catalogue::start_scene;
+use faultline_scenario::link::library_link;
+use faultline_scenario::listings::FEATURED;
+use faultline_scenario::protocol_title;
 use std::rc::Rc;
 use yew::prelude::*;
 

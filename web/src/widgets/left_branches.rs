@@ -1,9 +1,9 @@
 //! The branches that were left: what sets each apart, the way back to it, and *Two runs*.
 
 use crate::actions::user_actions::{OtherRun, UserAction};
-use crate::base::lab::{BranchRow, Command, Session};
 use crate::base::words;
-use faultline_lab::describe;
+use faultline_scenario::BranchRow;
+use faultline_session::{Command, Session, describe};
 use yew::prelude::*;
 
 /// At most so many of them: the original run, and then the newest.

@@ -2,13 +2,13 @@
 
 use crate::actions::handover;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, Tempo};
 use crate::base::words;
 use crate::state::lab_handle::{LabHandle, ViewVersion};
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::left_branches;
 use crate::widgets::shared_widgets::drop_down;
 use crate::widgets::timeline::Timeline;
+use faultline_session::{Command, Tempo};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;

@@ -3,11 +3,11 @@
 use crate::actions::course_place::offers_writing;
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::MarkLevel;
 use crate::base::words;
 use crate::browser::page_url;
 use crate::widgets::icons::{Icon, icon};
-use faultline_lab::playground::start_scene;
+use faultline_scenario::catalogue::protocol_catalogue::start_scene;
+use faultline_sim::MarkLevel;
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -2,7 +2,6 @@
 
 use crate::actions::course_place;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, MarkLevel, Session, StoryView, Time};
 use crate::base::words;
 use crate::diagram::pointer_place::share_of_width;
 use crate::state::lab_handle::{LabHandle, ViewVersion};
@@ -10,7 +9,9 @@ use crate::state::time_scale::horizon_for;
 use crate::widgets::branch_lanes::{BranchLane, branch_lanes};
 use crate::widgets::playback_controls::PlaybackRefs;
 use crate::widgets::shared_widgets::milestone_class;
-use faultline_lab::{captions, describe};
+use faultline_kernel::Time;
+use faultline_session::{Command, Session, StoryView, captions, describe};
+use faultline_sim::MarkLevel;
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! A script that was found in a page.
 
-use faultline_lab::Scenario;
+use faultline_scenario::Scenario;
 
 /// What is trimmed from lines. Rust and JavaScript disagree about other white space.
 const BLANKS: [char; 4] = [' ', '\t', '\r', '\n'];

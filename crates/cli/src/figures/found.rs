@@ -1,7 +1,7 @@
 //! What the search of a file finds. **Whatever looks like a block is either checked or reported.**
 
 use super::block::Block;
-use faultline_lab::script::is_script;
+use faultline_scenario::script::is_script;
 
 /// How often Markdown may be inside HTML or other Markdown.
 const NESTING_MAX: usize = 8;

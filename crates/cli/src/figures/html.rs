@@ -5,8 +5,8 @@ use super::block::{Block, without_indentation};
 use super::found::{Context, Found, Linked, UNNAMED, Unchecked, resembles_script};
 use super::tree::{Node, Tree, is_among};
 use super::{code_text, markdown};
-use faultline_lab::link;
-use faultline_lab::script::{is_diagram, is_script};
+use faultline_scenario::link;
+use faultline_scenario::script::{is_diagram, is_script};
 
 const PRE: &str = "pre marp-pre";
 const LANGUAGE_ATTRIBUTES: &str = "data-language data-lang lang";

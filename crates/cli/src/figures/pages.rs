@@ -9,7 +9,7 @@ use crate::out::{CliError, print_to_stderr};
 use crate::po_files::flaw;
 use crate::progress::Progress;
 use crate::{course, scenario_source};
-use faultline_lab::script::{is_diagram, is_script};
+use faultline_scenario::script::{is_diagram, is_script};
 use percent_encoding::percent_decode_str;
 use std::collections::BTreeSet;
 use std::fs::{self, File};
@@ -155,7 +155,7 @@ fn search(path: &Path, language: &'static str) -> Result<(Found, bool), CliError
     } else if has_ending(path, &OTHER_SOURCES) {
         markdown::report_blocks(&String::from_utf8_lossy(&bytes), &mut found);
     } else {
-        let text = faultline_lab::decode_text(&bytes).map_err(|error| flaw(path, error))?;
+        let text = faultline_scenario::decode_text(&bytes).map_err(|error| flaw(path, error))?;
         let text = with_line_feeds(&text);
         markdown::search(&text, context, &mut found);
         if found.blocks.is_empty() && !has_ending(path, &MARKDOWN) && is_script(&text) {
@@ -168,7 +168,7 @@ fn search(path: &Path, language: &'static str) -> Result<(Found, bool), CliError
 /// Reads the file that an element opens: a script, a diagram, a scenario or a course.
 fn read_src(path: &Path) -> Result<Found, CliError> {
     let (bytes, mut found) = (read(path)?, Found::default());
-    let text = with_line_feeds(&faultline_lab::decode_text(&bytes).unwrap_or_default());
+    let text = with_line_feeds(&faultline_scenario::decode_text(&bytes).unwrap_or_default());
     let block = if Kind::of(&bytes) == Some(Kind::Course) {
         course::find(&path.to_string_lossy()).map(|_| None)
     } else if is_script(&text) || is_diagram(&text) {

@@ -5,7 +5,7 @@ use super::pages::Page;
 use super::tree::tokens;
 use crate::out::CliError;
 use encoding_rs::{Encoding, UTF_16BE, UTF_16LE};
-use faultline_lab::likely_encoding;
+use faultline_scenario::likely_encoding;
 use html5gum::{StartTag, Token};
 use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
 use std::borrow::Cow;

@@ -5,7 +5,7 @@ use crate::out::CliError;
 use crate::parallel::in_order;
 use crate::row_format::{ExistingRow, RowFormat};
 use crate::row_output::existing_rows;
-use faultline_lab::metrics::run_key;
+use faultline_analysis::metrics::run_key;
 use std::ops::ControlFlow;
 
 impl Sweep {

@@ -55,7 +55,7 @@ use presentation::{picture, playground, show};
 #[derive(Clone, Copy, Debug)]
 pub struct LoadBalancing;
 
-/// The name under which `core/build.rs` finds the protocol.
+/// The name under which `lab/scenario/build.rs` finds the protocol.
 pub type ThisProtocol = LoadBalancing;
 
 impl faultline_kernel::Protocol for LoadBalancing {

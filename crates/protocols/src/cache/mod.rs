@@ -53,7 +53,7 @@ use presentation::{picture, playground, show};
 #[derive(Clone, Copy, Debug)]
 pub struct Caching;
 
-/// The name under which `core/build.rs` finds the protocol.
+/// The name under which `lab/scenario/build.rs` finds the protocol.
 pub type ThisProtocol = Caching;
 
 impl faultline_kernel::Protocol for Caching {

@@ -65,7 +65,7 @@ use protocol_info::{note, property};
 #[derive(Clone, Copy, Debug)]
 pub struct Chain;
 
-/// The name under which `core/build.rs` finds the protocol.
+/// The name under which `lab/scenario/build.rs` finds the protocol.
 pub type ThisProtocol = Chain;
 
 impl ReplicaGroup for Chain {

@@ -48,7 +48,7 @@ use protocol_info::note;
 #[derive(Clone, Copy, Debug)]
 pub struct Election;
 
-/// The name under which `core/build.rs` finds the protocol.
+/// The name under which `lab/scenario/build.rs` finds the protocol.
 pub type ThisProtocol = Election;
 
 /// A server begins an election, or takes part in one that another has begun.

@@ -55,7 +55,7 @@ use presentation::{picture, playground, show};
 #[derive(Clone, Copy, Debug)]
 pub struct GlobalSnapshot;
 
-/// The name under which `core/build.rs` finds the protocol.
+/// The name under which `lab/scenario/build.rs` finds the protocol.
 pub type ThisProtocol = GlobalSnapshot;
 
 impl faultline_kernel::Protocol for GlobalSnapshot {

@@ -46,7 +46,7 @@ use presentation::{picture, playground, show};
 #[derive(Clone, Copy, Debug)]
 pub struct StoreAndForward;
 
-/// The name under which `core/build.rs` finds the protocol.
+/// The name under which `lab/scenario/build.rs` finds the protocol.
 pub type ThisProtocol = StoreAndForward;
 
 impl faultline_kernel::Protocol for StoreAndForward {

@@ -82,7 +82,7 @@ use presentation::{picture, playground, show};
 #[derive(Clone, Copy, Debug)]
 pub struct MultiPaxos;
 
-/// The name under which `core/build.rs` finds the protocol.
+/// The name under which `lab/scenario/build.rs` finds the protocol.
 pub type ThisProtocol = MultiPaxos;
 
 impl faultline_kernel::Protocol for MultiPaxos {

@@ -42,7 +42,7 @@ use presentation::{picture, playground, show};
 #[derive(Clone, Copy, Debug)]
 pub struct OnionRouting;
 
-/// The name under which `core/build.rs` finds the protocol.
+/// The name under which `lab/scenario/build.rs` finds the protocol.
 pub type ThisProtocol = OnionRouting;
 
 impl faultline_kernel::Protocol for OnionRouting {

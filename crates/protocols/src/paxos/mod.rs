@@ -96,7 +96,7 @@ use variants::damage;
 #[derive(Clone, Copy, Debug)]
 pub struct Paxos;
 
-/// The name under which `core/build.rs` finds the protocol.
+/// The name under which `lab/scenario/build.rs` finds the protocol.
 pub type ThisProtocol = Paxos;
 
 impl faultline_kernel::Protocol for Paxos {

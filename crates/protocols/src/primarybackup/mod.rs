@@ -67,7 +67,7 @@ use protocol_info::{note, property};
 #[derive(Clone, Copy, Debug)]
 pub struct PrimaryBackup;
 
-/// The name under which `core/build.rs` finds the protocol.
+/// The name under which `lab/scenario/build.rs` finds the protocol.
 pub type ThisProtocol = PrimaryBackup;
 
 impl ReplicaGroup for PrimaryBackup {

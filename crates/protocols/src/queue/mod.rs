@@ -64,7 +64,7 @@ use presentation::{picture, playground, show};
 #[derive(Clone, Copy, Debug)]
 pub struct MessageQueue;
 
-/// The name under which `core/build.rs` finds the protocol.
+/// The name under which `lab/scenario/build.rs` finds the protocol.
 pub type ThisProtocol = MessageQueue;
 
 impl faultline_kernel::Protocol for MessageQueue {

@@ -52,7 +52,7 @@ use presentation::{picture, playground, show};
 #[derive(Clone, Copy, Debug)]
 pub struct RemoteCalls;
 
-/// The name under which `core/build.rs` finds the protocol.
+/// The name under which `lab/scenario/build.rs` finds the protocol.
 pub type ThisProtocol = RemoteCalls;
 
 impl faultline_kernel::Protocol for RemoteCalls {

@@ -52,7 +52,7 @@ use presentation::{picture, playground, show};
 #[derive(Clone, Copy, Debug)]
 pub struct Shop;
 
-/// The name under which `core/build.rs` finds the protocol.
+/// The name under which `lab/scenario/build.rs` finds the protocol.
 pub type ThisProtocol = Shop;
 
 impl faultline_kernel::Protocol for Shop {

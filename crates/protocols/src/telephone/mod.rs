@@ -40,7 +40,7 @@ use presentation::{picture, playground, show};
 #[derive(Clone, Copy, Debug)]
 pub struct Telephone;
 
-/// The name under which `core/build.rs` finds the protocol.
+/// The name under which `lab/scenario/build.rs` finds the protocol.
 pub type ThisProtocol = Telephone;
 
 impl faultline_kernel::Protocol for Telephone {

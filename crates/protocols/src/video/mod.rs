@@ -36,7 +36,7 @@ use presentation::{picture, playground, show};
 #[derive(Clone, Copy, Debug)]
 pub struct Video;
 
-/// The name under which `core/build.rs` finds the protocol.
+/// The name under which `lab/scenario/build.rs` finds the protocol.
 pub type ThisProtocol = Video;
 
 impl faultline_kernel::Protocol for Video {

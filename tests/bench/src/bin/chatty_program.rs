@@ -2,7 +2,8 @@
 //! log as `faultline run` prints it, and the time that the engine takes to start: one JSON object.
 
 use cpu_time::ThreadTime;
-use faultline_lab::{Exporter, Scenario, ScenarioFile, code};
+use faultline_lab::Exporter;
+use faultline_scenario::{Scenario, ScenarioFile};
 use serde_json::json;
 use std::hint::black_box;
 
@@ -11,7 +12,7 @@ const SCENARIO: &str = include_str!("../../chatty_program.toml");
 const REPEATS: usize = 7;
 
 fn main() {
-    code::set_host(faultline_engine::host);
+    faultline_code::set_host(faultline_engine::host);
     let start_ms = ms_of(|| drop(faultline_engine::host().instance().expect("there is an engine")));
     let scenario = ScenarioFile::from_toml(SCENARIO).and_then(|it| it.scenario());
     let scenario = scenario.expect("it is sound");

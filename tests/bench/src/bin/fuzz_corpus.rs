@@ -5,8 +5,8 @@ mod random_script;
 #[path = "../../../src/support/random_timed_script.rs"]
 mod random_timed_script;
 
-use faultline_lab::course::Receipt;
-use faultline_lab::{Scenario, library, library_scenario, link, script};
+use faultline_scenario::{Scenario, library, library_scenario, link, script};
+use faultline_teaching::course::Receipt;
 use random_script::{Writer, random_script};
 use std::path::{Path, PathBuf};
 use std::{env, fs, io};
@@ -34,11 +34,13 @@ const TRACES: &[&str] = &[
     r#"{"resourceSpans":[{"scopeSpans":[{"spans":[{"startTimeUnixNano":"1000"}]}]}]}"#,
     "2024/03/01 12:00:00.5 raft.go:1: [0] asks\n2024/03/01 12:00:01 Server 1 hears\n",
     "(?<time>\\S+) (?<host>\\w+) (?<event>.*)\n5ms a asks\n",
-    include_str!("../../../../crates/traces/tests/import/samples/etcd-trace.ndjson"),
-    include_str!("../../../../crates/traces/tests/import/samples/lab-debug.log"),
-    include_str!("../../../../crates/traces/tests/import/samples/replicas-of-one-service.json"),
-    include_str!("../../../../crates/traces/tests/import/samples/zipkin-64-128.json"),
-    include_str!("../../../../crates/traces/tests/import/samples/zipkin-v1-no-tags.json"),
+    include_str!("../../../../crates/programs/traces/tests/import/samples/etcd-trace.ndjson"),
+    include_str!("../../../../crates/programs/traces/tests/import/samples/lab-debug.log"),
+    include_str!(
+        "../../../../crates/programs/traces/tests/import/samples/replicas-of-one-service.json"
+    ),
+    include_str!("../../../../crates/programs/traces/tests/import/samples/zipkin-64-128.json"),
+    include_str!("../../../../crates/programs/traces/tests/import/samples/zipkin-v1-no-tags.json"),
 ];
 const BARE_MESSAGES: [&str; 9] =
     ["hello", "play", "pause", "step", "stepBack", "seek", "setSpeed", "getState", "getLink"];
@@ -50,7 +52,7 @@ fn main() -> io::Result<()> {
     let scenarios: Vec<Scenario> = rows.iter().map(|row| read(row.protocol, row.id)).collect();
     let texts: Vec<String> = scenarios.iter().map(Scenario::to_json).collect();
     let links: Vec<String> = scenarios.iter().map(link::encode).collect();
-    let name = |row: &faultline_lab::LibraryRow| {
+    let name = |row: &faultline_scenario::LibraryRow| {
         format!("#{}&n=5&seed=42&t=9", link::library_link(row.protocol, row.id))
     };
     let names: Vec<String> = rows.iter().map(name).collect();
@@ -97,12 +99,12 @@ fn main() -> io::Result<()> {
         "@startuml\nactor Ann as A\nA -[#red]> B ++: m\nnote left\nx\nend note\nreturn n\n@enduml",
     ];
     write(&folder.join("diagram"), diagrams.map(str::to_owned).iter())?;
-    let examples = ["raft", "paxos"].into_iter().flat_map(faultline_lab::ask::Situation::examples);
+    let examples = ["raft", "paxos"].into_iter().flat_map(faultline_ask::Situation::examples);
     let mut situations: Vec<String> = examples.map(|it| it.situation.to_text()).collect();
     situations.push("| server | term | 1 | 2 |\n|---|\n| (a) | 2 | 1 | |".to_owned());
     write(&folder.join("situation"), situations.iter())?;
     write(&folder.join("script"), scripts().iter().chain(&tours()?))?;
-    let translation = include_str!("../../../../crates/languages/texts/es/echo.po");
+    let translation = include_str!("../../../../crates/teaching/languages/texts/es/echo.po");
     write(&folder.join("translation"), [translation.to_owned()].iter())?;
     let queries = ["?embed=1&controls=play&theme=dark&panels=events,captions&speed=1%2F50&t=700"];
     write(&folder.join("query"), queries.map(str::to_owned).iter())?;

@@ -1,6 +1,6 @@
 //! How long it takes to grade 200 full receipts of the ready course: one JSON object.
 
-use faultline_lab::course::{Gradebook, ready_courses};
+use faultline_teaching::course::{Gradebook, ready_courses};
 #[expect(clippy::disallowed_types, reason = "a benchmark looks at the clock")]
 use std::time::Instant;
 

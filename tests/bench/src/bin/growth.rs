@@ -4,7 +4,8 @@
 
 use cpu_time::ThreadTime;
 use faultline_kernel::{Span, Time};
-use faultline_lab::{HeadlessRun, Scenario, protocols};
+use faultline_scenario::{Scenario, protocols};
+use faultline_session::HeadlessRun;
 use faultline_sim::Workload;
 use serde_json::json;
 use std::process::ExitCode;

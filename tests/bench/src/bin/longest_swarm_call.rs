@@ -1,7 +1,10 @@
 //! How long the longest call of a page takes that plays a million nodes: one JSON object per line.
 
-use faultline_lab::swarm::SwarmSession;
-use faultline_lab::{Command, Input, Scenario, Span, Time, TimeModel};
+use faultline_analysis::swarm::SwarmSession;
+use faultline_kernel::{Span, Time};
+use faultline_scenario::{Input, Scenario};
+use faultline_session::Command;
+use faultline_sim::swarm::TimeModel;
 use std::collections::BTreeMap;
 #[expect(clippy::disallowed_types, reason = "a benchmark looks at the clock")]
 use std::time::Instant;
@@ -45,7 +48,8 @@ fn knob(scenario: &mut Scenario, id: &str, value: u64) {
 
 /// The run is the same each time, so each call has its best time.
 fn longest(name: &str, change: impl Fn(&mut Scenario)) {
-    let mut scenario = faultline_lab::library_scenario("rumour", "a-million").expect("it is there");
+    let mut scenario =
+        faultline_scenario::library_scenario("rumour", "a-million").expect("it is there");
     change(&mut scenario);
     let mut best: Vec<Call> = Vec::new();
     for _ in 0..RUNS {

@@ -2,8 +2,10 @@
 //! first picture, to play it to its end, and to go back to its middle. A JSON object for each.
 
 use cpu_time::ThreadTime;
+use faultline_guests::recording;
+use faultline_kernel::Time;
 use faultline_lab::drawing::STAGE_SIZE;
-use faultline_lab::{Command, Session, Time, describe, recording};
+use faultline_session::{Command, Session, describe};
 use faultline_traces::{Options, import};
 use serde_json::json;
 use std::collections::VecDeque;

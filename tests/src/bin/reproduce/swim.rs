@@ -4,10 +4,10 @@
 use crate::SampledMeasure;
 use crate::parallel::on_all_cores;
 use crate::setup::{config, network, positioned, recipe};
+use faultline_analysis::metrics::measure;
 use faultline_kernel::{NodeId, Protocol, Time, Value};
-use faultline_lab::Scenario;
-use faultline_lab::metrics::measure;
 use faultline_protocols::swim::Swim;
+use faultline_scenario::Scenario;
 use faultline_sim::{EventKind, Input, Progress, Run, ScheduledInput, World};
 
 const PERIOD: u64 = 200_000;
@@ -44,7 +44,7 @@ fn periods_until_detected(members: u64, seed: u64) -> f64 {
     // A member that had a ping under way must not confirm the crash before another one is sent.
     scenario.config.insert("suspicion_multiplier".into(), 20);
     let node = NodeId(u32::try_from(seed % members).expect("a small group"));
-    let crashes = faultline_lab::Input::Crash { node };
+    let crashes = faultline_scenario::Input::Crash { node };
     scenario.inputs.push(ScheduledInput { at: Time(crash), after: None, input: crashes });
     let wanted = ["first_failed_ping".to_owned()];
     // Nearly always a few periods are enough.

@@ -1,8 +1,9 @@
 //! An engine that fails in the middle of a run gives no verdict and no grade.
 
 use super::{after_checking, assignment, check, example, graded, solution};
-use faultline_lab::code::host::{Host, Instance};
-use faultline_lab::code::{self, Checker, Validity};
+use faultline_foreign::Validity;
+use faultline_foreign::host::{Host, Instance};
+use faultline_guests::code::Checker;
 use std::cell::Cell;
 use std::rc::Rc;
 
@@ -22,7 +23,7 @@ impl Host for Failing {
 
 fn fail_after(instances: u32) {
     let host = Failing { engine: faultline_engine::host(), instances_left: instances.into() };
-    code::set_host_of_thread(Rc::new(host));
+    faultline_code::set_host_of_thread(Rc::new(host));
 }
 
 #[test]

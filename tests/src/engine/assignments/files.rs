@@ -1,7 +1,7 @@
 //! Reading and writing assignments, and what must never reach a student.
 
 use super::{EXAMPLE, assignment, changed, example, read};
-use faultline_lab::course::{Assignment, Course, Item, Mode, scorm_package};
+use faultline_teaching::course::{Assignment, Course, Item, Mode, scorm_package};
 
 #[test]
 fn nothing_for_students_has_or_depends_on_a_hidden_run_or_the_solution() {

@@ -1,10 +1,10 @@
 //! Gradescope's `results.json`.
 
 use super::{after_checking, example, graded, without_disk};
-use faultline_lab::course::{
+use faultline_teaching::course::{
     Course, Gradebook, Item, Mode, Progress, Roster, StudentId, gradescope_ids,
 };
-use faultline_lab::problem::kinds;
+use faultline_teaching::problem::kinds;
 use serde_json::{Value, json};
 
 fn results(book: &Gradebook, users: &Value) -> Value {

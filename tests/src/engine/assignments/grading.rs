@@ -4,8 +4,8 @@ use super::{
     after_checking, assignment, changed, check, example, graded, solution, without_disk,
     without_retries,
 };
-use faultline_lab::code::{Checker, Exercise};
-use faultline_lab::course::{Course, Grade, Progress};
+use faultline_guests::code::{Checker, Exercise};
+use faultline_teaching::course::{Course, Grade, Progress};
 use faultline_wasm::result_message::ResultMessage;
 use serde_json::json;
 

@@ -5,8 +5,8 @@ mod files;
 mod gradescope;
 mod grading;
 
-use faultline_lab::code;
-use faultline_lab::course::{
+use faultline_guests::code;
+use faultline_teaching::course::{
     Assignment, AssignmentCheck, Course, CourseFile, Gradebook, Progress, Receipt,
 };
 
@@ -14,7 +14,7 @@ const EXAMPLE: &str = include_str!("../../../../examples/assignment.toml");
 
 /// Also gives this thread the engine.
 fn read(text: &str) -> Result<Course, String> {
-    code::set_host_of_thread(faultline_engine::host());
+    faultline_code::set_host_of_thread(faultline_engine::host());
     let file = CourseFile::from_bytes(text.as_bytes());
     file.and_then(|file| file.course()).map_err(|error| error.to_string())
 }
@@ -44,7 +44,7 @@ fn without_disk() -> String {
 
 /// It sends each element once, and passes only the run without faults.
 fn without_retries() -> String {
-    code::starter(code::Workload::GSet).expect("it exists").program
+    code::starter(faultline_foreign::Workload::GSet).expect("it exists").program
 }
 
 fn check(course: &Course, program: &str) -> AssignmentCheck {

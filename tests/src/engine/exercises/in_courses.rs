@@ -2,7 +2,7 @@
 
 use super::{exercise, programs};
 use faultline_kernel::{KeyedRng, RngPurpose};
-use faultline_lab::course::{
+use faultline_teaching::course::{
     COMPACT_CHARS_MAX, Course, CourseFile, Grade, Gradebook, Item, ItemKind, Progress, Receipt,
 };
 use serde_json::json;
@@ -71,7 +71,7 @@ fn grading_checks_the_program_and_believes_no_claim() {
 #[test]
 fn a_receipt_of_commit_4c887e09_for_all_exercises_gets_full_marks() {
     let course = read(include_str!("../../../courses/library/exercises.toml")).expect("it opens");
-    faultline_lab::code::set_host_of_thread(faultline_engine::host());
+    faultline_code::set_host_of_thread(faultline_engine::host());
     let mut book = Gradebook::new(course).expect("there is an engine");
     book.add("receipt.txt", include_bytes!("../../../courses/library/exercises-receipt.txt"));
     let Grade { score, max, notes, .. } = book.grades().remove(0);
@@ -131,7 +131,7 @@ fn a_program_that_a_platform_cannot_hold_is_lost_but_keeps_its_point() {
 
 #[test]
 fn a_platform_holds_the_solutions_of_all_exercises() {
-    let all = || faultline_lab::code::Exercise::all();
+    let all = || faultline_guests::code::Exercise::all();
     let course = Course::new("All", "", all().map(Item::from).collect()).expect("it is sound");
     let mut progress = Progress::default();
     assert!(all().all(|it| progress.note_passed(it, &programs(it).solution)));

@@ -3,11 +3,12 @@
 
 mod in_courses;
 
+use faultline_foreign::Fault;
+use faultline_guests::code::{self, CheckResult, Checker, Exercise, ExerciseCheck, FailedRun};
 use faultline_kernel::Digest;
-use faultline_lab::code::{
-    self, CheckResult, Checker, Exercise, ExerciseCheck, FailedRun, Fault, Finding,
-};
-use faultline_lab::{Scenario, Session, link};
+use faultline_scenario::guests::code::findings::Finding;
+use faultline_scenario::{Scenario, link};
+use faultline_session::Session;
 use serde::Deserialize;
 
 #[derive(Deserialize)]
@@ -41,7 +42,7 @@ struct Caught {
 
 /// Also gives this thread the engine.
 fn exercise(name: &str) -> Exercise {
-    code::set_host_of_thread(faultline_engine::host());
+    faultline_code::set_host_of_thread(faultline_engine::host());
     Exercise::named(name).expect("it exists")
 }
 
@@ -138,7 +139,7 @@ fn the_link_of_a_failed_run_has_its_finding_and_stays_in_the_exercise() {
     let exercise_of = |it: Result<Scenario, _>| Exercise::of(&it.and_then(Session::open).ok()?);
     assert_eq!(exercise_of(code::with_program(&session, "")), Some(exercise));
     assert_eq!(exercise_of(code::with_knob(&session, "nodes", 1)), Some(exercise));
-    assert_eq!(exercise_of(code::with_workload(&session, code::Workload::Echo)), None);
+    assert_eq!(exercise_of(code::with_workload(&session, faultline_foreign::Workload::Echo)), None);
 }
 
 #[test]

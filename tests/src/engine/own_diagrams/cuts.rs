@@ -1,8 +1,8 @@
 //! Several cuts, and the arrows that the line of a cut crosses.
 
 use faultline_kernel::{KeyedRng, RngPurpose};
-use faultline_lab::diagram::{Ask, Diagram, Edit};
-use faultline_lab::picture::{Colour, Point, Shape};
+use faultline_picture::{Colour, Point, Shape};
+use faultline_scenario::diagram::{Ask, Diagram, Edit};
 
 const TWO_CUTS: &str = "p: a b c d\nq: e f g\nb -> e\ng -> d\ncut: a e\ncut: c g\n";
 

@@ -1,7 +1,9 @@
 //! Where the names and timestamps of events are written.
 
-use faultline_lab::picture::{Point, Rect, Shape};
-use faultline_lab::{Command, ScenarioFile, Session, Time, describe};
+use faultline_kernel::Time;
+use faultline_picture::{Point, Rect, Shape};
+use faultline_scenario::ScenarioFile;
+use faultline_session::{Command, Session, describe};
 
 const CROWDED: &str = "P1: e11 e12 e13 e14 e15
 P2: e21 e22 e23 e24 e25 e26

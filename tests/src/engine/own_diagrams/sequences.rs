@@ -1,7 +1,7 @@
 //! The sequence diagrams of Mermaid and PlantUML.
 
 use super::{of_file, stamps};
-use faultline_lab::diagram::{Clock, Diagram};
+use faultline_scenario::diagram::{Clock, Diagram};
 
 const MERMAID: &str = "sequenceDiagram\n  participant A\n  participant B\n  Note over A: starts\n  \
                        A->>B: ping\n  B-->>A: pong\n";

@@ -1,8 +1,9 @@
 //! The cards of a program's messages.
 
 use super::{PARTITION, apply, host, open, played, scenario};
-use faultline_lab::cards::{self, Foresight};
-use faultline_lab::{Command, describe, log_export};
+use faultline_explain::cards::{self, Foresight};
+use faultline_lab::log_export;
+use faultline_session::{Command, describe};
 
 #[test]
 fn a_card_predicts_what_a_program_does_and_leaves_its_run_alone() {

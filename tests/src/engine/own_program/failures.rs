@@ -2,9 +2,14 @@
 
 use super::nodes::{FAILURE_LINE, LOG_LINE, SEND_LINE};
 use super::{apply, host, open, played, read, scenario, text_of};
-use faultline_lab::code::{self, Fault, Validity};
-use faultline_lab::picture::Point;
-use faultline_lab::{Command, Condition, DisplayState, Input, Session, Span, describe, drawing};
+use faultline_foreign::{Fault, Validity};
+use faultline_guests::code;
+use faultline_kernel::Span;
+use faultline_lab::drawing;
+use faultline_picture::Point;
+use faultline_scenario::Input;
+use faultline_session::{Command, DisplayState, Session, describe};
+use faultline_sim::Condition;
 
 #[test]
 fn errors_nonsense_and_floods_crash_the_node_with_their_reason() {
@@ -84,7 +89,7 @@ fn drawn(session: &Session) -> String {
     drawing::Still::of_session(
         session,
         &DisplayState::default(),
-        faultline_lab::picture::Figures::ALL,
+        faultline_session::picture::Figures::ALL,
         Point::new(940.0, 563.0),
     )
     .svg(drawing::Theme::Light.into())

@@ -1,8 +1,9 @@
 //! Programs in JavaScript, in the real engine: for each workload a right one, and mistakes in it.
 
 use super::{PARTITION, played, read};
-use faultline_lab::ScenarioFile;
-use faultline_lab::code::{self, Fault, Report, Validity};
+use faultline_foreign::{Fault, Validity};
+use faultline_guests::code::{self, Report};
+use faultline_scenario::ScenarioFile;
 
 const ECHO: &str = "const node = require('faultline');
 node.on('echo', (req) => node.reply(req, { type: 'echo_ok', echo: req.body.echo }));
@@ -45,7 +46,7 @@ const CRASH: &str = r#"inputs = [
 ]"#;
 
 fn report(workload: &str, program: &str, faults: &str, knobs: &str) -> Report {
-    code::set_host_of_thread(faultline_engine::host());
+    faultline_code::set_host_of_thread(faultline_engine::host());
     played(read(workload, program, faults, knobs).expect("it is sound")).1
 }
 

@@ -2,7 +2,8 @@
 //! in them, and the starting programs of all workloads.
 
 use super::{PARTITION, played, read};
-use faultline_lab::code::{self, Evidence, Report, Validity, Workload};
+use faultline_foreign::{Evidence, Validity, Workload};
+use faultline_guests::code::{self, Report};
 use serde_json::json;
 
 /// A log is one value of `lin-kv`, and a send repeats its compare-and-set until it succeeds.
@@ -57,7 +58,7 @@ setInterval(() => {
 node.main();";
 
 fn report(workload: &str, program: &str, faults: &str, knobs: &str) -> Report {
-    code::set_host_of_thread(faultline_engine::host());
+    faultline_code::set_host_of_thread(faultline_engine::host());
     played(read(workload, program, faults, knobs).expect("it is sound")).1
 }
 
@@ -125,12 +126,12 @@ fn a_counter_that_keeps_the_largest_total_cannot_go_down() {
     let growing = replaced(COUNTER, "= body.total", "= Math.max(totals[src] ?? 0, body.total)");
     assert_eq!(report("g-counter", &growing, PARTITION, "").validity, Validity::Valid);
     let wrong = report("pn-counter", &growing, PARTITION, "");
-    assert_eq!(wrong.findings[0].fault, code::Fault::WrongSum, "{}", wrong.summary);
+    assert_eq!(wrong.findings[0].fault, faultline_foreign::Fault::WrongSum, "{}", wrong.summary);
 }
 
 #[test]
 fn the_starting_programs_of_these_and_of_transactions_pass_until_a_node_crashes() {
-    code::set_host_of_thread(faultline_engine::host());
+    faultline_code::set_host_of_thread(faultline_engine::host());
     let crash = r#"inputs = [
         { at = "3s", do = "crash", node = "n0" }, { at = "3.1s", do = "restart", node = "n0" },
     ]"#;

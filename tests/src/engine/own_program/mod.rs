@@ -11,8 +11,9 @@ mod stored;
 mod transactions;
 mod verdicts;
 
-use faultline_lab::code::{self, Report};
-use faultline_lab::{Command, Scenario, ScenarioFile, Session, describe};
+use faultline_guests::code::{self, Report};
+use faultline_scenario::{Scenario, ScenarioFile};
+use faultline_session::{Command, Session, describe};
 use nodes::RustHost;
 use std::rc::Rc;
 
@@ -25,7 +26,7 @@ const PARTITION: &str = r#"inputs = [
 /// Gives this thread an engine.
 fn host() -> RustHost {
     let host = RustHost::default();
-    code::set_host_of_thread(Rc::new(host.clone()));
+    faultline_code::set_host_of_thread(Rc::new(host.clone()));
     host
 }
 

@@ -1,6 +1,6 @@
 //! An engine whose programs are written in Rust. The first word of a program's text chooses one.
 
-use faultline_lab::code::host::{Call, Effect, Host, Instance, Stimulus};
+use faultline_foreign::host::{Call, Effect, Host, Instance, Stimulus};
 use serde_json::{Value, json};
 use std::cell::Cell;
 use std::collections::{BTreeMap, BTreeSet};

@@ -1,9 +1,11 @@
 //! A program has the same graph and sequence diagram as a protocol.
 
 use super::{PARTITION, apply, host, open, played, scenario};
-use faultline_lab::picture::partition::heal_buttons;
-use faultline_lab::picture::{Picture, Point, Rect, Shape, Subject};
-use faultline_lab::{Command, DisplayState, NodeId, Time, describe, why};
+use faultline_explain::why;
+use faultline_kernel::{NodeId, Time};
+use faultline_picture::partition::heal_buttons;
+use faultline_picture::{Picture, Point, Rect, Shape, Subject};
+use faultline_session::{Command, DisplayState, describe};
 
 const STAGE: Point = Point::new(940.0, 563.0);
 

@@ -6,12 +6,14 @@ use crate::engine::random_sessions::{
     check_link_restores_it, check_undo_and_redo, without_position,
 };
 use crate::support::random_commands::random_session;
-use faultline_lab::code::{self, Validity, Workload};
-use faultline_lab::picture::Figures;
-use faultline_lab::picture::Point;
-use faultline_lab::{
-    Command, DisplayState, Input, NodeId, Session, Time, describe, drawing, link, log_export, saved,
-};
+use faultline_foreign::{Validity, Workload};
+use faultline_guests::code;
+use faultline_kernel::{NodeId, Time};
+use faultline_lab::{drawing, log_export};
+use faultline_picture::Point;
+use faultline_scenario::{Input, link};
+use faultline_session::picture::Figures;
+use faultline_session::{Command, DisplayState, Session, describe, saved};
 
 #[test]
 fn seeking_calls_no_program() {
@@ -122,7 +124,7 @@ fn few_instances_are_alive_however_many_runs_there_are() {
 fn a_message_has_its_words_its_body_and_its_line() {
     host();
     let mut session = open(scenario("broadcast", "once", ""));
-    let is_gossip = |it: &faultline_lab::SceneMessage| it.kind.id == "message";
+    let is_gossip = |it: &faultline_picture::SceneMessage| it.kind.id == "message";
     while !describe::scene(session.timeline()).messages.iter().any(is_gossip) {
         apply(&mut session, Command::StepForward);
     }
@@ -160,7 +162,7 @@ fn the_picture_shows_who_lacks_a_message_and_never_an_id_of_the_lab() {
             let drawn = drawing::Still::of_session(
                 &session,
                 &DisplayState::default(),
-                faultline_lab::picture::Figures::ALL,
+                faultline_session::picture::Figures::ALL,
                 size,
             )
             .svg(drawing::Theme::Light.into());

@@ -1,10 +1,12 @@
 //! Files and links with a program: what they call nodes, what is refused, and that runs stay.
 
 use super::{PARTITION, host, played, read, scenario};
-use faultline_kernel::Digest;
-use faultline_lab::code::{self, Workload};
-use faultline_lab::settings::{self, Setting};
-use faultline_lab::{Input, NodeId, Scenario, ScenarioFile, Session, link, protocols, saved};
+use faultline_explain::settings::{self, Setting};
+use faultline_foreign::Workload;
+use faultline_guests::code;
+use faultline_kernel::{Digest, NodeId};
+use faultline_scenario::{Input, Scenario, ScenarioFile, link, protocols};
+use faultline_session::{Session, saved};
 
 #[test]
 fn files_call_nodes_what_the_program_calls_them() {
@@ -28,7 +30,7 @@ fn files_call_nodes_what_the_program_calls_them() {
 
 #[test]
 fn what_cannot_run_is_refused_with_the_cause() {
-    let long = "x".repeat(code::PROGRAM_BYTES_MAX + 1);
+    let long = "x".repeat(faultline_code::limits::PROGRAM_BYTES_MAX + 1);
     let crash = r#"inputs = [{ at = "1s", do = "crash", node = "n3" }]"#;
     let request = r#"inputs = [{ at = "1s", do = "request", node = "n0" }]"#;
     for (program, keys, knobs, cause) in [
@@ -56,20 +58,23 @@ fn without_an_engine_a_link_is_read_but_not_opened() {
     assert_eq!(Ok(&scenario), code::starter(Workload::Broadcast).as_ref());
     // Another test of this process may have registered one.
     let opened = Session::open(scenario).map(|_| ()).map_err(|error| error.to_string());
-    assert!(code::has_host() || opened.is_err_and(|error| error.contains("no engine")));
-    assert!(protocols().all(|(about, _)| about.id != code::PROTOCOL), "it is in no list");
+    assert!(faultline_code::has_host() || opened.is_err_and(|error| error.contains("no engine")));
+    assert!(
+        protocols().all(|(about, _)| about.id != faultline_scenario::guests::code::PROTOCOL),
+        "it is in no list"
+    );
     assert!(Workload::ALL.iter().copied().all(|workload| code::starter(workload).is_ok()));
 }
 
 #[test]
 fn an_engine_that_cannot_start_is_no_failure_of_the_program() {
     struct Missing;
-    impl code::host::Host for Missing {
-        fn instance(&self) -> Result<Box<dyn code::host::Instance>, String> {
+    impl faultline_foreign::host::Host for Missing {
+        fn instance(&self) -> Result<Box<dyn faultline_foreign::host::Instance>, String> {
             Err("its module is missing".to_owned())
         }
     }
-    code::set_host_of_thread(std::rc::Rc::new(Missing));
+    faultline_code::set_host_of_thread(std::rc::Rc::new(Missing));
     let opened = Session::open(scenario("echo", "echo", "")).map(drop);
     assert_eq!(opened.map_err(|it| it.to_string()), Err("its module is missing".to_owned()));
 }

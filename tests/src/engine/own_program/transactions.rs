@@ -1,9 +1,11 @@
 //! A database in JavaScript that passes, and for each anomaly a mistake in it that is caught.
 
 use super::{PARTITION, played, read};
-use faultline_foreign::{ConsistencyModel, Demands, Operation, Plan, Workload, check_history};
-use faultline_lab::code::{self, Evidence, Fault, Report, Validity};
-use faultline_lab::{Session, describe};
+use faultline_foreign::{
+    ConsistencyModel, Demands, Evidence, Fault, Operation, Plan, Validity, Workload, check_history,
+};
+use faultline_guests::code::{self, Report};
+use faultline_session::{Session, describe};
 use serde::Deserialize;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -43,7 +45,7 @@ impl Database {
 
 /// Eight clients run 150 transactions.
 fn run(workload: &str, program: &str, faults: &str, knobs: &str) -> (Session, Report) {
-    code::set_host_of_thread(faultline_engine::host());
+    faultline_code::set_host_of_thread(faultline_engine::host());
     let knobs = format!("nodes = 2\nclients = 8\nrate = 100\ntime_limit_ms = 1500\n{knobs}");
     played(read(workload, program, faults, &knobs).expect("it is sound"))
 }

@@ -2,10 +2,15 @@
 
 use super::nodes::REPLY_LINE;
 use super::{PARTITION, host, open, played, read, scenario, text_of};
-use faultline_lab::code::{self, Checker, Fault, Search, Validity, Workload};
-use faultline_lab::metrics::measure;
-use faultline_lab::violation_search::SearchState;
-use faultline_lab::{HeadlessRun, Input, NodeId, Scenario, chaos, describe, log_export};
+use faultline_analysis::chaos;
+use faultline_analysis::metrics::measure;
+use faultline_analysis::violation_search::SearchState;
+use faultline_foreign::{Fault, Validity, Workload};
+use faultline_guests::code::{self, Checker, Search};
+use faultline_kernel::NodeId;
+use faultline_lab::log_export;
+use faultline_scenario::{Input, Scenario};
+use faultline_session::{HeadlessRun, describe};
 
 const PROXY: &str = "proxy 'lin-kv'";
 
@@ -178,7 +183,7 @@ fn the_search_finds_the_fault_that_breaks_a_program_and_no_more() {
 
 #[test]
 fn the_programs_to_begin_with_pass_without_faults_and_break_as_their_summaries_hint() {
-    code::set_host_of_thread(faultline_engine::host());
+    faultline_code::set_host_of_thread(faultline_engine::host());
     for (workload, fault) in [
         (Workload::Echo, None),
         (Workload::UniqueIds, Some(Fault::DuplicateId)),
@@ -206,7 +211,7 @@ fn a_checker_gives_the_verdict_ahead_of_the_session() {
     let report = std::iter::repeat_with(|| checker.step().expect("it is short")).flatten().next();
     assert_eq!((report, session.timeline().moment()), (Some(expected.clone()), moment));
     let calls = host.calls.get();
-    super::apply(&mut session, faultline_lab::Command::RunTo(scenario.default_end()));
+    super::apply(&mut session, faultline_session::Command::RunTo(scenario.default_end()));
     assert_eq!((code::report(&session), host.calls.get()), (Some(expected), calls));
 }
 

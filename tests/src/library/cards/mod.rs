@@ -5,8 +5,9 @@ mod predictions;
 mod situations;
 
 use crate::support::random_commands::settle;
-use faultline_lab::cards::{self, Card, Foresight, Verdict};
-use faultline_lab::{Command, MessageId, Session, describe};
+use faultline_explain::cards::{self, Card, Foresight, Verdict};
+use faultline_session::{Command, Session, describe};
+use faultline_sim::MessageId;
 
 fn apply(session: &mut Session, command: Command) {
     session.apply(command).expect("it is possible");

@@ -5,15 +5,14 @@ use super::{apply, card, in_flight, verdict};
 use crate::parallel::for_each_on_all_cores;
 use crate::support::iterations::iterations;
 use crate::support::random_commands::open;
-use faultline_lab::cards::{self, Card};
-use faultline_lab::chaos::random_scenario;
-use faultline_lab::playground::SCENE;
-use faultline_lab::{
-    Command, DisplayState, HeadlessRun, Input, MessageId, Moment, Scenario, Session, Time,
-    describe, saved,
-};
-use faultline_lab::{library_scenario, protocols};
-use faultline_sim::{Condition, EventKind};
+use faultline_analysis::chaos::random_scenario;
+use faultline_explain::cards::{self, Card};
+use faultline_kernel::Time;
+use faultline_picture::Moment;
+use faultline_scenario::catalogue::protocol_catalogue::PLAYGROUND as SCENE;
+use faultline_scenario::{Input, Scenario, library_scenario, protocols};
+use faultline_session::{Command, DisplayState, HeadlessRun, Session, describe, saved};
+use faultline_sim::{Condition, EventKind, MessageId};
 
 const END: Time = Time(1_500_000);
 /// At how many moments of a run cards are opened, and how many moves are made step by step.

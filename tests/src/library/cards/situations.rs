@@ -4,11 +4,13 @@ use super::{apply, card, in_flight, verdict};
 use crate::support::library_scenarios::scenarios;
 use crate::support::random_commands::open;
 use crate::support::reading::{at_step, intervene};
-use faultline_lab::cards::{self, Foresight};
-use faultline_lab::recording::{self, Recording};
-use faultline_lab::{
-    Command, DisplayState, Input, MessageId, NodeId, Scenario, Session, Span, Time, describe,
-};
+use faultline_explain::cards::{self, Foresight};
+use faultline_foreign::recording::Recording;
+use faultline_guests::recording;
+use faultline_kernel::{NodeId, Span, Time};
+use faultline_scenario::{Input, Scenario};
+use faultline_session::{Command, DisplayState, Session, describe};
+use faultline_sim::MessageId;
 use serde_json::json;
 
 /// Plays on until a message of this kind is in flight.
@@ -154,7 +156,7 @@ fn a_client_has_waited_since_its_first_attempt() {
     assert_eq!(client(&session).fields[1].value, format!("{follower}, {leader}"));
     let result = client(&session).verdict.unwrap();
     let answer = result.event.unwrap();
-    let wait = faultline_lab::words::span(
+    let wait = faultline_scenario::words::span(
         describe::events(session.timeline(), answer..answer + 1)[0].time.since(asked),
     );
     assert_eq!(result.headline, format!("Answered after {wait}."));

@@ -2,8 +2,9 @@
 
 use super::super::receipts::{claim, claiming, course_of, forged, grade, progress_of, receipt};
 use crate::support::reading::{at_step, intervene};
-use faultline_lab::results::story_result;
-use faultline_lab::{Input, NodeId, Scenario, script};
+use faultline_kernel::NodeId;
+use faultline_scenario::{Input, Scenario, script};
+use faultline_session::results::story_result;
 use serde_json::json;
 
 const NO_LEADER: &str = "raft A B C\nA times out\ntask Go.\ngoal no leader\nwithin 50ms\n";

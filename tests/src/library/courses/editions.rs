@@ -5,9 +5,9 @@ use super::super::tasks::{apply, play};
 use super::{STORY, answered, read, solve, story_from};
 use crate::support::random_commands::open;
 use faultline_kernel::Span;
-use faultline_lab::Command;
-use faultline_lab::course::{Course, Grade, Item, Progress};
-use faultline_lab::results::story_result;
+use faultline_session::Command;
+use faultline_session::results::story_result;
+use faultline_teaching::course::{Course, Grade, Item, Progress};
 use serde_json::{Value, json};
 
 const NO: &str = r#"{ text = "No" },"#;
@@ -175,7 +175,7 @@ fn grading_says_when_the_protocol_had_another_version() {
 
 #[test]
 fn work_on_an_earlier_edition_of_a_library_story_is_kept_beside_the_new() {
-    let story = faultline_lab::find_scenario("raft/first-leader").expect("it exists");
+    let story = faultline_scenario::find_scenario("raft/first-leader").expect("it exists");
     let old = json!({ "answers": { "00000000": { "chosen": 1, "right": 1 } } });
     let mut progress: Progress =
         serde_json::from_value(json!({ "results": { "raft/first-leader": old } })).expect("sound");

@@ -4,11 +4,13 @@ use super::super::receipts::{grade, receipt};
 use super::super::tasks::apply;
 use super::{STORY, answered, read, story_from};
 use crate::support::random_commands::open;
-use faultline_lab::course::{
+use faultline_kernel::Time;
+use faultline_scenario::{Input, Scenario, ScenarioFile, link};
+use faultline_session::results::story_result;
+use faultline_session::{Command, saved};
+use faultline_teaching::course::{
     Course, CourseFile, FileKind, Item, ItemKind, Progress, ready_courses,
 };
-use faultline_lab::results::story_result;
-use faultline_lab::{Command, Input, Scenario, ScenarioFile, Time, link, saved};
 use serde_json::json;
 
 fn mixed() -> Course {
@@ -147,7 +149,7 @@ fn course_with(item: &serde_json::Value) -> Course {
 
 #[test]
 fn a_copy_of_a_library_story_has_the_same_key_whatever_the_library_says() {
-    let copy = faultline_lab::find_scenario("raft/first-leader").expect("it exists");
+    let copy = faultline_scenario::find_scenario("raft/first-leader").expect("it exists");
     // As the copy stands to the library once a release has reworded the story.
     let mut outdated = copy.clone();
     outdated.steps[0].text = "Fünf Server.".to_owned();
@@ -175,7 +177,7 @@ fn assert_work_counts(course: &Course) {
 
 #[test]
 fn a_short_link_stays_in_its_course_as_it_is() {
-    let story = faultline_lab::find_scenario("raft/first-leader").expect("it exists");
+    let story = faultline_scenario::find_scenario("raft/first-leader").expect("it exists");
     let changes = json!({ "version": story.version, "summary": "Mine." }).to_string();
     let named = "p=raft&scene=first-leader";
     let links = [

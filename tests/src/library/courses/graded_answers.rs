@@ -3,9 +3,9 @@
 use super::homework::{homework, id, solved};
 use super::{STORY, answered, read, solve, story_from};
 use crate::library::receipts::{course_of, grade, read_to_the_end, receipt};
-use faultline_lab::course::{Course, Mode, Progress, StoryResult};
-use faultline_lab::problem::Answer;
-use faultline_lab::results::story_result;
+use faultline_session::results::story_result;
+use faultline_teaching::course::{Course, Mode, Progress, StoryResult};
+use faultline_teaching::problem::Answer;
 use serde_json::json;
 
 const BALANCER: &str = "balancer/one-slow";

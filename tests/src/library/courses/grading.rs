@@ -4,8 +4,10 @@ use super::super::receipts::{claim, claiming, course_of, forged, grade, progress
 use super::super::tasks::{apply, play};
 use super::{STORY, answered, solve, story_from};
 use faultline_kernel::Span;
-use faultline_lab::Command;
-use faultline_lab::course::{Course, FileKind, Grade, Gradebook, Progress, Receipt, ready_courses};
+use faultline_session::Command;
+use faultline_teaching::course::{
+    Course, FileKind, Grade, Gradebook, Progress, Receipt, ready_courses,
+};
 use serde_json::{Value, json};
 
 /// The course of [`STORY`], and the progress of a student who waits so long before solving it.
@@ -32,7 +34,7 @@ fn failure(course: &Course, solution: &Value) -> String {
 #[test]
 fn a_solution_that_breaks_a_rule_of_its_task_fails() {
     let mut session = answered(&story_from(STORY), 1);
-    apply(&mut session, Command::Intervene(faultline_lab::Input::Hold { on: false }));
+    apply(&mut session, Command::Intervene(faultline_scenario::Input::Hold { on: false }));
     solve(&mut session);
     let (record, with) =
         (claim(&session), |from, to| course_of(&story_from(&STORY.replacen(from, to, 1))));

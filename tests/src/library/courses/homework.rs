@@ -2,10 +2,10 @@
 
 use super::read;
 use crate::library::receipts::{grade, receipt};
-use faultline_lab::course::{
+use faultline_teaching::course::{
     COMPACT_CHARS_MAX, Course, ITEMS_MAX, Item, Mode, Progress, StudentId,
 };
-use faultline_lab::problem::{Answer, kinds};
+use faultline_teaching::problem::{Answer, kinds};
 use faultline_wasm::result_message::ResultMessage;
 use serde_json::json;
 use std::collections::BTreeSet;

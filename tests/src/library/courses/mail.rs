@@ -2,7 +2,7 @@
 
 use super::super::receipts::grade;
 use super::read;
-use faultline_lab::course::{FileKind, Receipt};
+use faultline_teaching::course::{FileKind, Receipt};
 
 const RECEIPT: &str = include_str!("../../../courses/receipts/ann.txt");
 const OTHER: &str = include_str!("../../../courses/receipts/forged.txt");

@@ -2,7 +2,7 @@
 
 use super::homework::{homework, solved};
 use crate::library::receipts::receipt;
-use faultline_lab::course::{Course, Item, Progress, StudentId};
+use faultline_teaching::course::{Course, Item, Progress, StudentId};
 use serde_json::json;
 
 const KEY: &str = "code/exercise-echo";
@@ -62,7 +62,7 @@ fn three_other_programs_are_kept_and_none_of_them_is_handed_in() {
     let files = [1, 2, 3, 4, 5].map(|time| file(&format!("p{time}"), 0, time));
     let progress = after_opening(&files.each_ref());
     assert_eq!(texts(&progress), ["p5", "p4", "p3", "p2"]);
-    let items = faultline_lab::code::Exercise::all().map(Item::from).collect();
+    let items = faultline_guests::code::Exercise::all().map(Item::from).collect();
     let course = Course::new("All", "", items).unwrap();
     for text in [receipt(&course, "Ann", &progress), course.compact_record(&progress)] {
         assert_eq!(texts(&Progress::from_text(&text).unwrap()), ["p5"]);

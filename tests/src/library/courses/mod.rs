@@ -16,8 +16,9 @@ mod tours;
 
 use super::receipts::read_to_the_end;
 use super::tasks::attempt;
-use faultline_lab::course::{Course, CourseFile};
-use faultline_lab::{Command, Scenario, ScenarioFile, Session, Tempo};
+use faultline_scenario::{Scenario, ScenarioFile};
+use faultline_session::{Command, Session, Tempo};
+use faultline_teaching::course::{Course, CourseFile};
 use serde_json::json;
 
 /// It has a question whose second answer is right, and then a task.

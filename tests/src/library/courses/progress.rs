@@ -5,13 +5,15 @@ use super::super::tasks::apply;
 use super::{STORY, answered, solve, story_from};
 use crate::support::library_scenarios::scenarios;
 use crate::support::random_commands::open;
-use faultline_lab::course::{
+use faultline_analysis::swarm::SwarmSession;
+use faultline_kernel::Time;
+use faultline_scenario::Scenario;
+use faultline_session::results::achievements::Achievements;
+use faultline_session::results::story_result;
+use faultline_session::{Command, StoryPhase, saved};
+use faultline_teaching::course::{
     COMPACT_CHARS_MAX, Course, ITEMS_MAX, Item, POINTS_MAX, Progress, Solution,
 };
-use faultline_lab::results::achievements::Achievements;
-use faultline_lab::results::story_result;
-use faultline_lab::swarm::SwarmSession;
-use faultline_lab::{Command, Scenario, StoryPhase, Time, saved};
 use faultline_wasm::host_message::HostFieldValue;
 use faultline_wasm::result_message::{self, ResultMessage, ResultRequest};
 use serde_json::{Value, json};
@@ -110,7 +112,7 @@ fn two_browsers_merge_and_say_where_to_go_on() {
 
 #[test]
 fn the_answer_in_a_swarm_is_kept_and_graded() {
-    let story = faultline_lab::find_scenario("rumour/ten-thousand").expect("it exists");
+    let story = faultline_scenario::find_scenario("rumour/ten-thousand").expect("it exists");
     let course = course_of(&story);
     let scores = [0, 1].map(|answer| {
         let mut swarm = SwarmSession::open(story.clone()).expect("it is a swarm");

@@ -4,9 +4,12 @@ use super::homework::{homework, solved};
 use super::{STORY, answered, read, solve, story_from};
 use crate::library::receipts::{claim, claiming, course_of, forged, progress_of, receipt};
 use crate::support::random_commands::{apply, open};
-use faultline_lab::course::{ClassReport, Course, Gradebook, Progress, ReportRow, StudentId};
-use faultline_lab::problem::Answer;
-use faultline_lab::{Command, Condition, Input, NodeId, Session, describe, link, saved};
+use faultline_kernel::NodeId;
+use faultline_scenario::{Input, link};
+use faultline_session::{Command, Session, describe, saved};
+use faultline_sim::Condition;
+use faultline_teaching::course::{ClassReport, Course, Gradebook, Progress, ReportRow, StudentId};
+use faultline_teaching::problem::Answer;
 use serde_json::json;
 
 fn report(course: &Course, receipts: &[String]) -> ClassReport {
@@ -100,8 +103,8 @@ fn a_missed_goal_opens_unless_its_run_cannot_exist() {
 #[test]
 #[cfg(feature = "full")]
 fn a_program_that_fails_an_exercise_opens_in_that_run() {
-    use faultline_lab::code;
-    code::set_host_of_thread(faultline_engine::host());
+    use faultline_guests::code;
+    faultline_code::set_host_of_thread(faultline_engine::host());
     let exercise = code::Exercise::all().next().expect("there is one");
     let file = format!("title = 'Code'\nitems = [{{ exercise = '{}' }}]", exercise.name());
     let (course, program) = (read(&file).expect("it is sound"), "throw new Error('not yet');");

@@ -6,7 +6,7 @@ mod platforms;
 
 use super::homework::{homework, solved};
 use crate::library::receipts::{grade, receipt};
-use faultline_lab::course::{Gradebook, Receipt, Roster, is_submitted_file};
+use faultline_teaching::course::{Gradebook, Receipt, Roster, is_submitted_file};
 use serde_json::json;
 
 const SPREADSHEET: &str = "name,id\nAnn Østby,0701\nBob Lee,0702\nEve Müller,0703\n";

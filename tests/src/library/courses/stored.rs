@@ -3,7 +3,7 @@
 
 use super::super::receipts::{grade, receipt};
 use super::read;
-use faultline_lab::course::{Item, Progress};
+use faultline_teaching::course::{Item, Progress};
 
 macro_rules! stored {
     ($name:literal) => {

@@ -2,10 +2,11 @@
 
 use crate::library::pictures::{STAGES, go_to, texts};
 use crate::support::random_commands::{apply, open};
-use faultline_kernel::Span;
-use faultline_lab::playground::start_scene;
-use faultline_lab::playground::{self, JournalIcon};
-use faultline_lab::{Command, DisplayState, Input, NodeId, Session, describe, library_scenario};
+use faultline_explain::playground::{self, JournalIcon};
+use faultline_kernel::{NodeId, Span};
+use faultline_scenario::catalogue::protocol_catalogue::start_scene;
+use faultline_scenario::{Input, library_scenario};
+use faultline_session::{Command, DisplayState, Session, describe};
 
 fn start(protocol: &str) -> Session {
     open(&library_scenario(protocol, start_scene(protocol)).expect("it has a playground"))

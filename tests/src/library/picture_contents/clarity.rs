@@ -3,10 +3,9 @@
 use crate::library::pictures::{go_to, picture_at};
 use crate::support::random_commands::{apply, open};
 use faultline_kernel::{NodeId, Time};
-use faultline_lab::picture::{Colour, Picture, Point, Rect, Shape, Subject};
-use faultline_lab::{
-    Command, Input, Session, describe, is_listed, library_scenario, library_with_summaries,
-};
+use faultline_picture::{Colour, Picture, Point, Rect, Shape, Subject};
+use faultline_scenario::{Input, is_listed, library_scenario, library_with_summaries};
+use faultline_session::{Command, Session, describe};
 
 const STAGE: Point = Point::new(940.0, 563.0);
 

@@ -6,8 +6,9 @@ use crate::library::pictures::{go_to, picture_at, texts};
 use crate::support::random_commands::open;
 use crate::support::reading::at_step;
 use faultline_kernel::{NodeId, Time};
-use faultline_lab::picture::{Colour, Picture, Point, Rect, Shape, Subject};
-use faultline_lab::{Scenario, describe};
+use faultline_picture::{Colour, Picture, Point, Rect, Shape, Subject};
+use faultline_scenario::Scenario;
+use faultline_session::describe;
 use serde_json::{Value, json};
 
 /// The texts of the card of `n1`, `n2` and so on.
@@ -273,7 +274,7 @@ fn the_view_of_versions_has_what_a_read_compares_and_what_it_returned() {
                 write x=7 at n1\nWrite to n3 is lost\nread x at n3\nfound is late\n> Replies.\n\
                 deliver\n> Fresh.\ncut off n3\nread x at n3\nn3 gives up\n> Refused.\n\
                 write x=8 at n1\nread x from 1 replicas at n3\n> Stale.\nexpect a violation";
-    let scenario = faultline_lab::script::play(text).into_scenario().unwrap();
+    let scenario = faultline_scenario::script::play(text).into_scenario().unwrap();
     let at = |step| describe::picture(&at_step(&scenario, step), Point::new(910.0, 740.0));
     assert_has(&card(&at(0), 3), &["x=4, version 0"]);
     assert_has(&texts(&at(0), |_| true), &["Value 7, version 1"]);

@@ -3,7 +3,7 @@
 use super::other_runs::changed;
 use crate::library::pictures::{picture_at, texts};
 use faultline_kernel::NodeId;
-use faultline_lab::picture::{Paint, Picture, Shape, Subject};
+use faultline_picture::{Paint, Picture, Shape, Subject};
 use serde_json::json;
 
 /// The width of the line of each arrow between two nodes that does not recede, or that does.
@@ -26,7 +26,7 @@ fn lanes_begin_before_the_crash_that_came_shortly_before_what_the_view_is_about(
         { "at_us": 900_000, "do": "crash", "node": "n5" },
     ] });
     let picture = changed("swim", "crash", &keys, 1_950_000);
-    let crashed = faultline_lab::words::plain("picture-crashed");
+    let crashed = faultline_scenario::words::plain("picture-crashed");
     for node in [2, 4].map(NodeId) {
         let on_lane = texts(&picture, |it| it == Subject::InFigure(node));
         assert!(on_lane.contains(&crashed.as_str()), "{node}: {on_lane:?}");

@@ -3,8 +3,10 @@
 use crate::library::pictures::{STAGES, go_to, texts};
 use crate::library::stories_in_motion::story;
 use crate::support::random_commands::{apply, open};
-use faultline_lab::picture::{Colour, Picture, Point, Shape, Subject};
-use faultline_lab::{Command, Input, NodeId, Scenario, Session, Time, describe, library_scenario};
+use faultline_kernel::{NodeId, Time};
+use faultline_picture::{Colour, Picture, Point, Shape, Subject};
+use faultline_scenario::{Input, Scenario, library_scenario};
+use faultline_session::{Command, Session, describe};
 use serde_json::json;
 
 /// The pictures of all steps.

@@ -3,15 +3,16 @@
 use crate::library::pictures::{STAGES, outlines};
 use crate::support::random_commands::open;
 use faultline_kernel::NodeId;
-use faultline_lab::picture::{Point, Rect};
-use faultline_lab::{Session, describe, link, saved};
+use faultline_picture::{Point, Rect};
+use faultline_scenario::link;
+use faultline_session::{Session, describe, saved};
 
 /// A story of Raft that is told.
 fn story(name: &str) -> Session {
-    told(&faultline_lab::library_scenario("raft", name).expect("it is there"))
+    told(&faultline_scenario::library_scenario("raft", name).expect("it is there"))
 }
 
-fn told(scenario: &faultline_lab::Scenario) -> Session {
+fn told(scenario: &faultline_scenario::Scenario) -> Session {
     let mut session = open(scenario);
     session.tell_story();
     session

@@ -4,13 +4,14 @@ use super::other_runs::changed;
 use crate::library::pictures::{go_to, outlines, picture_at, texts};
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
-use faultline_lab::picture::{Colour, Picture, Point, Rect, Shape, Subject};
-use faultline_lab::{Scenario, describe};
+use faultline_picture::{Colour, Picture, Point, Rect, Shape, Subject};
+use faultline_scenario::Scenario;
+use faultline_session::describe;
 use serde_json::json;
 
 /// A moment of a story in one of the views of its protocol.
 pub(super) fn view_at(protocol: &str, story: &str, view: &str, time_us: u64) -> Picture {
-    let mut scenario = faultline_lab::library_scenario(protocol, story).expect("it is there");
+    let mut scenario = faultline_scenario::library_scenario(protocol, story).expect("it is there");
     scenario.remove_steps(..);
     let mut session = open(&scenario);
     session.set_view(view);
@@ -133,7 +134,7 @@ fn a_node_of_gossip_has_the_same_three_looks_in_every_view_of_one_way_of_spreadi
 #[test]
 fn the_nodes_that_a_rumour_misses_or_reaches_last_stand_among_the_others() {
     for (story, late) in [("spreads", &[2][..]), ("dies-early", &[2, 7, 13, 16])] {
-        let scenario = faultline_lab::library_scenario("rumour", story).expect("it is there");
+        let scenario = faultline_scenario::library_scenario("rumour", story).expect("it is there");
         let mut session = open(&scenario);
         session.tell_story();
         let (late, others): (Vec<_>, Vec<_>) =
@@ -209,7 +210,8 @@ fn a_node_that_is_a_neighbour_and_a_spare_has_a_look_of_its_own() {
 #[test]
 fn a_single_named_node_has_only_its_own_links() {
     let _ = picture_at("broadcast", "overlap", 0);
-    let scenario = faultline_lab::library_scenario("broadcast", "overlap").expect("it is there");
+    let scenario =
+        faultline_scenario::library_scenario("broadcast", "overlap").expect("it is there");
     let mut session = open(&scenario);
     session.tell_story();
     go_to(&mut session, Time(438_000));
@@ -237,7 +239,8 @@ fn lifeguard_shortens_the_limit_with_a_second_accuser() {
 fn the_news_of_a_member_is_drawn_on_the_ping_that_first_brought_it() {
     let picture = picture_at("swim", "join-and-leave", 474_300);
     assert!(texts(&picture, |_| true).contains(&"newest"));
-    let scenario = faultline_lab::library_scenario("swim", "join-and-leave").expect("it is there");
+    let scenario =
+        faultline_scenario::library_scenario("swim", "join-and-leave").expect("it is there");
     let mut session = open(&scenario);
     session.tell_story();
     go_to(&mut session, Time(474_300));

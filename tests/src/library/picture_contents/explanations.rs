@@ -5,11 +5,12 @@ use crate::library::pictures::{
 };
 use crate::library::stories_in_motion::story;
 use crate::support::random_commands::{apply, open};
-use faultline_lab::picture::{Colour, Figures, Paint, Picture, Point, Shape, Subject};
-use faultline_lab::{
-    Command, DisplayState, Input, NodeId, Scenario, Session, Time, describe, library_scenario,
-    playground, protocols, why,
-};
+use faultline_explain::{playground, why};
+use faultline_kernel::{NodeId, Time};
+use faultline_picture::{Colour, Paint, Picture, Point, Shape, Subject};
+use faultline_scenario::{Input, Scenario, library_scenario, protocols};
+use faultline_session::picture::Figures;
+use faultline_session::{Command, DisplayState, Session, describe};
 use serde_json::{Value, json};
 
 const PHONE: Point = Point::new(390.0, 340.0);
@@ -216,7 +217,7 @@ fn a_read_is_not_amber_because_a_repeated_write_was_skipped() {
 #[test]
 fn the_status_line_of_a_story_is_not_a_mere_confirmation() {
     let mut session = story("multicast", "fifo&t=51000");
-    session.apply(faultline_lab::Command::Play).expect("it can be played");
+    session.apply(faultline_session::Command::Play).expect("it can be played");
     let said = describe::status_line(&session, &DisplayState::default())
         .expect("something has happened")
         .text;

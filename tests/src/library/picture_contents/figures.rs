@@ -5,9 +5,9 @@ use crate::library::pictures::{go_to, outlines, picture_at};
 use crate::support::library_scenarios::without_steps;
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
-use faultline_lab::picture::Figures;
-use faultline_lab::picture::{Paint, Picture, Point, Rect, Shape, Subject};
-use faultline_lab::{DisplayState, describe};
+use faultline_picture::{Paint, Picture, Point, Rect, Shape, Subject};
+use faultline_session::picture::Figures;
+use faultline_session::{DisplayState, describe};
 
 fn shapes(picture: &Picture) -> impl Iterator<Item = &Shape> {
     let is_of_figure = |it| matches!(it, Subject::Figure | Subject::InFigure(_) | Subject::Legend);
@@ -83,7 +83,7 @@ fn the_tables_have_the_levels_of_charts_and_the_units_of_bars() {
         ("leaderless", "how-long-to-wait", "timeout|", "|200 ms"),
     ];
     for (protocol, story, start, end) in rows {
-        let scenario = faultline_lab::library_scenario(protocol, story).expect("it is there");
+        let scenario = faultline_scenario::library_scenario(protocol, story).expect("it is there");
         let mut session = open(&without_steps(scenario));
         go_to(&mut session, Time(400_000));
         let table: Vec<String> =

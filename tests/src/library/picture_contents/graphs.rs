@@ -4,8 +4,10 @@ use super::other_runs::changed;
 use crate::library::pictures::{go_to, outlines, pointing, texts};
 use crate::support::random_commands::{apply, open, sandbox};
 use faultline_kernel::{NodeId, Time};
-use faultline_lab::picture::{Colour, Figures, Picture, Point, Shape, Subject};
-use faultline_lab::{Command, Input, describe};
+use faultline_picture::{Colour, Picture, Point, Shape, Subject};
+use faultline_scenario::Input;
+use faultline_session::picture::Figures;
+use faultline_session::{Command, describe};
 use serde_json::{Value, json};
 
 const LAPTOP: Point = Point::new(900.0, 520.0);
@@ -141,7 +143,7 @@ fn a_message_that_a_step_points_at_has_no_halo() {
 
 /// A story of the library at its first step.
 fn first_step(protocol: &str, story: &str, size: Point) -> Picture {
-    let scenario = faultline_lab::library_scenario(protocol, story).expect("it is there");
+    let scenario = faultline_scenario::library_scenario(protocol, story).expect("it is there");
     let mut session = open(&scenario);
     session.tell_story();
     go_to(&mut session, scenario.steps[0].at_us);

@@ -3,8 +3,9 @@
 use crate::library::pictures::{go_to, texts};
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
-use faultline_lab::picture::{Mark, Paint, Picture, Point, Rect, Shape, Subject};
-use faultline_lab::{Scenario, describe};
+use faultline_picture::{Mark, Paint, Picture, Point, Rect, Shape, Subject};
+use faultline_scenario::Scenario;
+use faultline_session::describe;
 use serde_json::json;
 
 /// Posts of n1 at 20 ms and of n3 at 120 ms, at a step at this time; an earlier step lies between.
@@ -80,7 +81,8 @@ fn a_fan_in_flight_is_solid_and_then_dashed_and_has_at_most_one_pill() {
 
 #[test]
 fn the_words_of_a_short_arrow_stand_beside_it() {
-    let story = faultline_lab::library_scenario("queue", "slow-consumer").expect("it is there");
+    let story =
+        faultline_scenario::library_scenario("queue", "slow-consumer").expect("it is there");
     let mut session = open(&story);
     session.tell_story();
     go_to(&mut session, story.steps[1].at_us);

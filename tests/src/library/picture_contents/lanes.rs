@@ -3,9 +3,10 @@
 use crate::library::pictures::{go_to, picture_at, texts};
 use crate::support::random_commands::{apply, open};
 use faultline_kernel::{NodeId, Time};
-use faultline_lab::picture::Figures;
-use faultline_lab::picture::{Colour, Paint, Picture, Point, Rect, Shape, Subject};
-use faultline_lab::{Command, DisplayState, Scenario, Session, describe};
+use faultline_picture::{Colour, Paint, Picture, Point, Rect, Shape, Subject};
+use faultline_scenario::Scenario;
+use faultline_session::picture::Figures;
+use faultline_session::{Command, DisplayState, Session, describe};
 use serde_json::{Value, json};
 
 const LAPTOP: Point = Point::new(900.0, 520.0);

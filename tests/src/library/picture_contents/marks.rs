@@ -3,8 +3,9 @@
 use crate::library::pictures::{go_to, texts};
 use crate::support::random_commands::open;
 use faultline_kernel::Time;
-use faultline_lab::picture::{Colour, Paint, Picture, Point, Rect, Shape, Subject};
-use faultline_lab::{Scenario, describe, library_scenario};
+use faultline_picture::{Colour, Paint, Picture, Point, Rect, Shape, Subject};
+use faultline_scenario::{Scenario, library_scenario};
+use faultline_session::describe;
 use serde_json::json;
 
 /// The usual picture of a story at the last of some steps that all point at these targets.

@@ -2,8 +2,9 @@
 
 use crate::library::pictures::{STAGES, go_to, texts};
 use crate::library::stories_in_motion::story;
-use faultline_lab::picture::{Paint, Picture, Rect, Shape, Subject};
-use faultline_lab::{NodeId, describe};
+use faultline_kernel::NodeId;
+use faultline_picture::{Paint, Picture, Rect, Shape, Subject};
+use faultline_session::describe;
 
 /// The picture of a step. Steps and nodes are counted from 1.
 fn step(protocol: &str, name: &str, number: usize) -> Picture {

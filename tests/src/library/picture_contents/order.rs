@@ -3,8 +3,8 @@
 use crate::library::pictures::{go_to, picture_at, texts};
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
-use faultline_lab::describe;
-use faultline_lab::picture::{Picture, Point, Subject};
+use faultline_picture::{Picture, Point, Subject};
+use faultline_session::describe;
 
 /// What the row or the lane of a node says.
 fn of_node(picture: &Picture, node: u32) -> Vec<&str> {
@@ -61,7 +61,8 @@ fn a_stay_that_overlaps_another_is_no_turn() {
 #[test]
 fn a_step_leaves_out_the_clients_that_it_does_not_name() {
     let free = picture_at("mutex", "three-at-once", 90_000);
-    let story = faultline_lab::library_scenario("mutex", "three-at-once").expect("it is there");
+    let story =
+        faultline_scenario::library_scenario("mutex", "three-at-once").expect("it is there");
     let mut session = open(&story);
     session.tell_story();
     for time_us in [55_000, 90_000] {

@@ -3,8 +3,9 @@
 use crate::library::pictures::{go_to, texts};
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
-use faultline_lab::picture::{Picture, Point, Subject};
-use faultline_lab::{Scenario, ScenarioFile, describe, library_scenario, words};
+use faultline_picture::{Picture, Point, Subject};
+use faultline_scenario::{Scenario, ScenarioFile, library_scenario, words};
+use faultline_session::describe;
 use serde_json::{Value, json};
 
 /// A story of the library with other values for some of its keys, at a time.

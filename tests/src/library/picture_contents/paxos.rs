@@ -4,8 +4,9 @@ use crate::library::pictures::{go_to, outlines, picture_at, texts};
 use crate::support::random_commands::open;
 use crate::support::reading::at_step;
 use faultline_kernel::{NodeId, Time};
-use faultline_lab::picture::{Picture, Point, Rect, Shape, Subject};
-use faultline_lab::{Scenario, Session, describe, library_scenario};
+use faultline_picture::{Picture, Point, Rect, Shape, Subject};
+use faultline_scenario::{Scenario, library_scenario};
+use faultline_session::{Session, describe};
 use serde_json::json;
 
 const LAPTOP: Point = Point::new(900.0, 520.0);
@@ -424,7 +425,7 @@ fn a_shortened_row_keeps_a_hidden_ballot_hidden() {
     let text = "paxos proposers P Q, acceptors A B C\nhide ballots\n\
                 propose blue at P\nAccept only to A\n\
                 propose green at Q\nPrepare to A is lost\n> Green replaces blue.";
-    let scenario = faultline_lab::script::play(text).into_scenario().unwrap();
+    let scenario = faultline_scenario::script::play(text).into_scenario().unwrap();
     let picture = describe::picture(&at_step(&scenario, 0), Point::new(390.0, 440.0));
     let shown = texts(&picture, |it| it == Subject::Node(NodeId(2)));
     assert!(shown.ends_with(&["green"]), "{shown:?}");

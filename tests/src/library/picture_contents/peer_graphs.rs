@@ -2,8 +2,10 @@
 
 use crate::library::pictures::{STAGES, go_to, texts};
 use crate::support::random_commands::{apply, open};
-use faultline_lab::picture::{Colour, Shape, Subject};
-use faultline_lab::{Command, Input, NodeId, Session, Time, describe, library_scenario};
+use faultline_kernel::{NodeId, Time};
+use faultline_picture::{Colour, Shape, Subject};
+use faultline_scenario::{Input, library_scenario};
+use faultline_session::{Command, Session, describe};
 use serde_json::json;
 
 const N1: NodeId = NodeId(0);

@@ -1,8 +1,10 @@
 //! The playgrounds of protocols among peers, in views other than the graph.
 
 use crate::library::pictures::{STAGES, go_to, texts};
-use faultline_lab::picture::{Colour, Shape};
-use faultline_lab::{Command, Input, NodeId, Session, Time, describe, library_scenario};
+use faultline_kernel::{NodeId, Time};
+use faultline_picture::{Colour, Shape};
+use faultline_scenario::{Input, library_scenario};
+use faultline_session::{Command, Session, describe};
 
 fn playground_at(protocol: &str, view: &str, time_ms: u64) -> Session {
     let mut session =

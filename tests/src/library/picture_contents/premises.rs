@@ -3,8 +3,9 @@
 use crate::library::pictures::{go_to, outlines, texts};
 use crate::support::random_commands::{apply, open};
 use faultline_kernel::Time;
-use faultline_lab::picture::{Picture, Point, Subject};
-use faultline_lab::{Command, Input, Scenario, Session, describe};
+use faultline_picture::{Picture, Point, Subject};
+use faultline_scenario::{Input, Scenario};
+use faultline_session::{Command, Session, describe};
 
 const LAPTOP: Point = Point::new(900.0, 520.0);
 

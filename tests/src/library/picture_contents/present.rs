@@ -4,13 +4,14 @@ use crate::library::pictures::{STAGES, go_to, outlines, picture_at, texts};
 use crate::library::stories_in_motion::story;
 use crate::support::random_commands;
 use crate::support::random_commands::{apply, open};
-use faultline_kernel::Span;
-use faultline_lab::lower_views::{Id, Role, space_time_diagram, table};
-use faultline_lab::picture::{Colour, Figures, Picture, Point, Rect, Shape, Subject, partition};
-use faultline_lab::{
-    Command, DisplayState, Input, NodeId, Scenario, Session, Time, describe, link, playground,
-    saved,
-};
+use faultline_explain::playground;
+use faultline_kernel::{NodeId, Span, Time};
+use faultline_lab::lower_views::{space_time_diagram, table};
+use faultline_picture::lower_views::{Id, Role};
+use faultline_picture::{Colour, Picture, Point, Rect, Shape, Subject, partition};
+use faultline_scenario::{Input, Scenario, link};
+use faultline_session::picture::Figures;
+use faultline_session::{Command, DisplayState, Session, describe, saved};
 use serde_json::json;
 
 const PROTOCOLS: [&str; 3] = ["raft", "paxos", "rumour"];

@@ -3,8 +3,9 @@
 use super::explanations::{explained, playground};
 use crate::library::pictures::{STAGES, go_to, picture_at, texts};
 use crate::library::stories_in_motion::story;
-use faultline_lab::picture::{Picture, Subject};
-use faultline_lab::{DisplayState, Time, describe};
+use faultline_kernel::Time;
+use faultline_picture::{Picture, Subject};
+use faultline_session::{DisplayState, describe};
 use serde_json::json;
 
 fn premise(picture: &Picture) -> String {

@@ -4,8 +4,9 @@ use super::epidemics::view_at;
 use crate::library::pictures::{go_to, picture_at, texts};
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
-use faultline_lab::picture::{Picture, Point, Rect, Shape, Subject};
-use faultline_lab::{Scenario, describe, library_scenario};
+use faultline_picture::{Picture, Point, Rect, Shape, Subject};
+use faultline_scenario::{Scenario, library_scenario};
+use faultline_session::describe;
 use serde_json::json;
 
 fn in_row(picture: &Picture, node: u32) -> Vec<&str> {

@@ -2,7 +2,7 @@
 
 use crate::library::pictures::{picture_at, texts};
 use faultline_kernel::NodeId;
-use faultline_lab::picture::{Picture, Rect, Shape, Subject};
+use faultline_picture::{Picture, Rect, Shape, Subject};
 
 /// The texts of the card of `n1`, `n2` and so on.
 fn card(picture: &Picture, number: u32) -> Vec<&str> {

@@ -2,8 +2,8 @@
 
 use super::explanations::{explained, lines, link, playground};
 use crate::library::pictures::texts;
-use faultline_lab::NodeId;
-use faultline_lab::picture::Subject;
+use faultline_kernel::NodeId;
+use faultline_picture::Subject;
 use serde_json::json;
 
 #[test]

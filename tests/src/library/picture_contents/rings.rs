@@ -5,9 +5,9 @@ use crate::library::pictures::{outlines, picture_at, texts};
 use crate::support::library_scenarios::without_steps;
 use crate::support::random_commands::{apply, open};
 use faultline_kernel::{NodeId, Time};
-use faultline_lab::picture::Figures;
-use faultline_lab::picture::{Picture, Point, Rect, Shape, Subject};
-use faultline_lab::{Command, DisplayState, describe};
+use faultline_picture::{Picture, Point, Rect, Shape, Subject};
+use faultline_session::picture::Figures;
+use faultline_session::{Command, DisplayState, describe};
 use std::collections::BTreeSet;
 
 fn in_figure(picture: &Picture) -> Vec<&str> {
@@ -147,7 +147,7 @@ fn the_tables_of_ring_and_tree_say_who_owns_a_key_and_which_block_follows_which(
         ("blockchain", "two-at-once", "Block 3, by Cem|Block 2, by Eli|", "|Bo, Cem, Dee"),
     ];
     for (protocol, story, start, end) in rows {
-        let scenario = faultline_lab::library_scenario(protocol, story).expect("it is there");
+        let scenario = faultline_scenario::library_scenario(protocol, story).expect("it is there");
         let mut session = open(&without_steps(scenario));
         apply(&mut session, Command::RunTo(Time(200_000)));
         let table: Vec<String> =

@@ -2,9 +2,11 @@
 
 use crate::library::pictures::{go_to, picture_at, texts};
 use crate::support::random_commands::open;
+use faultline_explain::playground;
 use faultline_kernel::{NodeId, Time};
-use faultline_lab::picture::{Colour, Picture, Point, Rect, Shape, Subject};
-use faultline_lab::{Scenario, describe, library_scenario, playground};
+use faultline_picture::{Colour, Picture, Point, Rect, Shape, Subject};
+use faultline_scenario::{Scenario, library_scenario};
+use faultline_session::describe;
 use serde_json::{Value, json};
 
 const LAPTOP: Point = Point::new(900.0, 520.0);

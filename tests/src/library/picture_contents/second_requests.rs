@@ -3,8 +3,9 @@
 use crate::library::pictures::{go_to, texts};
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
-use faultline_lab::picture::{Point, Subject};
-use faultline_lab::{describe, library_scenario};
+use faultline_picture::{Point, Subject};
+use faultline_scenario::library_scenario;
+use faultline_session::describe;
 use serde_json::json;
 
 #[test]

@@ -2,9 +2,12 @@
 
 use crate::library::pictures::{STAGES, go_to, pointing, texts};
 use crate::support::random_commands::{apply, open};
-use faultline_kernel::{Span, Time};
-use faultline_lab::picture::{Figures, Subject};
-use faultline_lab::{Command, Input, NodeId, Session, describe, library_scenario, playground};
+use faultline_explain::playground;
+use faultline_kernel::{NodeId, Span, Time};
+use faultline_picture::Subject;
+use faultline_scenario::{Input, library_scenario};
+use faultline_session::picture::Figures;
+use faultline_session::{Command, Session, describe};
 use serde_json::{Value, json};
 
 /// A playground whose first request is done.

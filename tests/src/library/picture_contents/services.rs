@@ -3,7 +3,7 @@
 use super::other_runs::changed;
 use crate::library::pictures::{picture_at, texts};
 use faultline_kernel::NodeId;
-use faultline_lab::picture::{Picture, Subject};
+use faultline_picture::{Picture, Subject};
 use serde_json::json;
 
 /// The texts on the card of `n1`, `n2` and so on, with bars between them.

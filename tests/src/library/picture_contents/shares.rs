@@ -5,8 +5,9 @@ use crate::library::pictures::{go_to, picture_at, texts};
 use crate::support::library_scenarios::without_steps;
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
-use faultline_lab::picture::{Colour, Picture, Point, Shape, Subject};
-use faultline_lab::{describe, library_scenario, saved};
+use faultline_picture::{Colour, Picture, Point, Shape, Subject};
+use faultline_scenario::library_scenario;
+use faultline_session::{describe, saved};
 
 fn of_node(picture: &Picture, number: u32) -> Vec<&str> {
     texts(picture, |it| it == Subject::InFigure(NodeId(number - 1)))

@@ -3,13 +3,15 @@
 use crate::library::pictures::{go_to, picture_at, texts};
 use crate::support::library_scenarios::scenarios;
 use crate::support::random_commands::open;
+use faultline_analysis::space_time;
+use faultline_analysis::swarm::SwarmSession;
+use faultline_explain::why;
 use faultline_kernel::Time;
 use faultline_lab::drawing::{PictureKind, Still, Style, Theme};
-use faultline_lab::picture::{Colour, Picture, Point, Rect, Shape, Subject};
-use faultline_lab::swarm::SwarmSession;
-use faultline_lab::{
-    Command, DisplayState, MarkLevel, Scenario, describe, library_scenario, space_time, why,
-};
+use faultline_picture::{Colour, Picture, Point, Rect, Shape, Subject};
+use faultline_scenario::{Scenario, library_scenario};
+use faultline_session::{Command, DisplayState, describe};
+use faultline_sim::MarkLevel;
 
 const LAPTOP: Point = Point::new(900.0, 520.0);
 /// The protocols whose space-time diagrams are checked. Each diagram plays its run anew.

@@ -3,8 +3,9 @@
 use crate::library::pictures::{go_to, picture_at, text_flaws, texts};
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
-use faultline_lab::picture::{Paint, Picture, Point, Rect, Shape, Subject};
-use faultline_lab::{Scenario, describe};
+use faultline_picture::{Paint, Picture, Point, Rect, Shape, Subject};
+use faultline_scenario::Scenario;
+use faultline_session::describe;
 use serde_json::{Value, json};
 
 /// A run of `clocks` with these inputs and steps at a time.
@@ -95,7 +96,8 @@ fn the_label_of_a_crash_leaves_the_present_to_the_arrows_of_clients() {
 
 #[test]
 fn two_lines_in_a_bar_stay_apart_in_a_magnified_picture() {
-    let story = faultline_lab::library_scenario("locks", "service-restarts").expect("it is there");
+    let story =
+        faultline_scenario::library_scenario("locks", "service-restarts").expect("it is there");
     let mut session = open(&story);
     session.tell_story();
     for step in &story.steps {

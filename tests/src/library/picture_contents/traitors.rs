@@ -3,8 +3,9 @@
 use crate::library::pictures::{go_to, picture_at, texts};
 use crate::support::random_commands::open;
 use faultline_kernel::{NodeId, Time};
-use faultline_lab::picture::{Picture, Point, Shape, Subject};
-use faultline_lab::{Scenario, describe, library_scenario};
+use faultline_picture::{Picture, Point, Shape, Subject};
+use faultline_scenario::{Scenario, library_scenario};
+use faultline_session::describe;
 use serde_json::json;
 
 fn card(picture: &Picture, number: u32) -> Vec<&str> {

@@ -1,7 +1,7 @@
 //! What lanes suggest at a glance is true: how long things took, and when they happened.
 
 use crate::library::pictures::{picture_at, texts};
-use faultline_lab::picture::{Picture, Rect, Shape, Subject};
+use faultline_picture::{Picture, Rect, Shape, Subject};
 
 fn shapes(picture: &Picture, is_wanted: fn(Subject) -> bool) -> impl Iterator<Item = &Shape> {
     picture.marks.iter().filter(move |it| is_wanted(it.subject)).flat_map(|it| &it.shapes)

@@ -4,8 +4,9 @@ use crate::library::pictures::{STAGES, outlines, text_flaws};
 use crate::library::playgrounds::still_nodes::wall_flaws;
 use crate::support::random_commands::{apply, open};
 use faultline_kernel::{NodeId, Time};
-use faultline_lab::picture::{Picture, Point, partition};
-use faultline_lab::{Command, Input, Scenario, Session, describe, library_scenario, saved};
+use faultline_picture::{Picture, Point, partition};
+use faultline_scenario::{Input, Scenario, library_scenario};
+use faultline_session::{Command, Session, describe, saved};
 use serde_json::json;
 
 fn run_of(protocol: &str, knob: &str, nodes: u32) -> Session {

@@ -2,7 +2,7 @@
 
 use crate::library::pictures::{picture_at, texts};
 use faultline_kernel::NodeId;
-use faultline_lab::picture::{Picture, Subject};
+use faultline_picture::{Picture, Subject};
 
 fn count(picture: &Picture, words: &str) -> usize {
     texts(picture, |_| true).iter().filter(|it| **it == words).count()

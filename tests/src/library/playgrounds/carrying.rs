@@ -4,9 +4,10 @@ use crate::library::tours::{scripts, tours};
 use crate::parallel::for_each_on_all_cores;
 use crate::support::random_commands::settle;
 use crate::support::reading::at_step;
-use faultline_lab::playground::{self, ControlChange, began_in_playground, carried};
-use faultline_lab::{Command, Input, NodeId, Scenario, Session, Span, describe};
-use faultline_lab::{library, library_scenario, link};
+use faultline_explain::playground::{self, ControlChange, began_in_playground, carried};
+use faultline_kernel::{NodeId, Span};
+use faultline_scenario::{Input, Scenario, library, library_scenario, link};
+use faultline_session::{Command, Session, describe};
 
 /// By day, one in so many runs is tried.
 const STRIDE: usize = if cfg!(feature = "full") { 1 } else { 7 };

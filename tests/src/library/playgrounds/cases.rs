@@ -1,11 +1,12 @@
 //! Runs in which the main event is easily missed, or blamed on the wrong node.
 
 use super::truth::Auditor;
+use faultline_explain::playground::{self, Journal};
 use faultline_kernel::illustration::{Argument, Arrival, Figure, Past, PastNote, PastRequest};
 use faultline_kernel::playground::Sentence;
 use faultline_kernel::{NodeId, Time, Value};
-use faultline_lab::playground::{self, Journal};
-use faultline_lab::{HeadlessRun, Scenario, ScenarioFile};
+use faultline_scenario::{Scenario, ScenarioFile};
+use faultline_session::HeadlessRun;
 use faultline_sim::EventKind;
 use serde_json::json;
 

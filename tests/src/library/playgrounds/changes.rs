@@ -2,8 +2,10 @@
 
 use super::check_each;
 use super::texts::Texts;
-use faultline_lab::playground::{self, ControlRow, change_arguments, explain_change};
-use faultline_lab::{Scenario, Session, settings};
+use faultline_explain::playground::{self, ControlRow, change_arguments, explain_change};
+use faultline_explain::settings;
+use faultline_scenario::Scenario;
+use faultline_session::Session;
 
 /// A longer sentence would not be read before it goes.
 const WORDS_MAX: usize = 50;

@@ -3,7 +3,7 @@
 use faultline_kernel::illustration::PastRequest;
 use faultline_kernel::playground::Claim;
 use faultline_kernel::{NodeId, Span, Value};
-use faultline_lab::{Scenario, protocols};
+use faultline_scenario::{Scenario, protocols};
 use faultline_sim::{AnswerFate, Condition, EventKind, Input, Record, RequestFate, Run};
 use std::cell::OnceCell;
 
@@ -226,9 +226,9 @@ fn nodes_in(claim: &Claim) -> Vec<Value> {
 #[cfg(not(feature = "selection"))]
 fn false_claims_about_the_present_the_past_and_the_future_are_found() {
     let start =
-        faultline_lab::library_scenario("echo", "playground").expect("it is in the library");
+        faultline_scenario::library_scenario("echo", "playground").expect("it is in the library");
     let run =
-        faultline_lab::HeadlessRun::of(&start, faultline_kernel::Time(5_000)).expect("it runs");
+        faultline_session::HeadlessRun::of(&start, faultline_kernel::Time(5_000)).expect("it runs");
     let (facts, sender, other) = (Facts::of(&start, run.run()), NodeId(0), NodeId(1));
     const ASKS: &[u8] = &[0];
     const ECHOED: &[u8] = &[2];

@@ -2,16 +2,17 @@
 
 use super::check_each;
 use crate::library::pictures::{STAGES, go_to, pointing, shape_flaws, text_flaws};
-use faultline_lab::data_centres::{list, move_node, remove_all, set_distances};
-use faultline_lab::link_form::{
-    self, MessageScope, Override, latency_text, read_latency, read_loss,
-};
-use faultline_lab::picture::{Figures, Picture, Point, Shape, Subject};
-use faultline_lab::playground::{self, ControlChange, keeping_settings};
-use faultline_lab::{
-    Command, DisplayState, Input, NodeId, Scenario, Session, Span, describe, library_scenario,
-    link, saved, script, settings, writing,
-};
+use faultline_explain::data_centres::{list, move_node, remove_all, set_distances};
+use faultline_explain::link_form::{self, latency_text, read_latency, read_loss};
+use faultline_explain::playground::{self, ControlChange, keeping_settings};
+use faultline_explain::settings;
+use faultline_kernel::{NodeId, Span};
+use faultline_lab::writing;
+use faultline_picture::{Picture, Point, Shape, Subject};
+use faultline_scenario::{Input, Scenario, library_scenario, link, script};
+use faultline_session::picture::Figures;
+use faultline_session::{Command, DisplayState, Session, describe, saved};
+use faultline_sim::{MessageScope, Override};
 
 const WIDE: Point = Point::new(960.0, 600.0);
 

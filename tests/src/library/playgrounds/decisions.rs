@@ -4,10 +4,11 @@ use super::check_each;
 use super::hostile_runs::hostile_run;
 use super::texts::Texts;
 use crate::support::iterations::iterations;
+use faultline_explain::playground::{Journal, JournalIcon, JournalLine};
 use faultline_kernel::illustration::Phrase;
 use faultline_kernel::{CellState, NodeId, NodeView, RoleKind, Time};
-use faultline_lab::playground::{Journal, JournalIcon, JournalLine};
-use faultline_lab::{HeadlessRun, Scenario, protocols};
+use faultline_scenario::{Scenario, protocols};
+use faultline_session::HeadlessRun;
 use faultline_sim::EventKind;
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,8 +1,12 @@
 //! What a change of settings is said to have changed.
 
-use faultline_lab::before_and_after::{BeforeAndAfter, Differences, telling_end, without_inputs};
-use faultline_lab::metrics::{measure, telling_metrics};
-use faultline_lab::{Input, NodeId, Party, Scenario, ScheduledInput, Time, library_scenario};
+use faultline_analysis::before_and_after::{
+    BeforeAndAfter, Differences, telling_end, without_inputs,
+};
+use faultline_analysis::metrics::{measure, telling_metrics};
+use faultline_kernel::{NodeId, Time};
+use faultline_scenario::{Input, Scenario, library_scenario};
+use faultline_sim::{Party, ScheduledInput};
 
 const ACTED: Time = Time(600_000);
 
@@ -128,7 +132,7 @@ fn a_change_is_told_by_the_decisions_that_only_one_run_has() {
     let mut away = playground("raft", &[Input::Crash { node }]);
     let mut add = |ms: u64, input| {
         let at = ACTED + faultline_kernel::Span::millis(ms);
-        away.inputs.push(faultline_lab::ScheduledInput { at, after: None, input });
+        away.inputs.push(faultline_sim::ScheduledInput { at, after: None, input });
     };
     (1..=6).for_each(|number| add(50 * number, Input::request(leader, None)));
     add(400, Input::Restart { node });

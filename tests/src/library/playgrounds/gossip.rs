@@ -2,13 +2,15 @@
 
 use crate::library::pictures::{go_to, outlines, pointing, texts};
 use crate::support::random_commands::open;
+use faultline_explain::playground::{self, Follower, buttons_at, fresh_start, with_size};
 use faultline_kernel::{NodeId, Time};
-use faultline_lab::course::Progress;
-use faultline_lab::picture::{Figures, Point, Rect, Shape, Subject};
-use faultline_lab::playground::{self, Follower, buttons_at, fresh_start, start_scene, with_size};
-use faultline_lab::{
-    Command, Condition, DisplayState, Input, Scenario, Session, describe, library_scenario, saved,
-};
+use faultline_picture::{Point, Rect, Shape, Subject};
+use faultline_scenario::catalogue::protocol_catalogue::start_scene;
+use faultline_scenario::{Input, Scenario, library_scenario};
+use faultline_session::picture::Figures;
+use faultline_session::{Command, DisplayState, Session, describe, saved};
+use faultline_sim::Condition;
+use faultline_teaching::course::Progress;
 
 const SOURCE: NodeId = NodeId(7);
 

@@ -5,11 +5,12 @@ use super::texts::Texts;
 use super::{check_each, file_of};
 use crate::library::pictures::go_to;
 use crate::support::random_commands::open;
+use faultline_explain::playground::{self, Journal, Remedy, SentenceRow};
+use faultline_explain::settings;
 use faultline_kernel::NodeId;
-use faultline_lab::playground::{self, Journal, Remedy, SentenceRow, Tone};
-use faultline_lab::{
-    DisplayState, HeadlessRun, Session, library, library_scenario, protocols, settings,
-};
+use faultline_kernel::playground::Tone;
+use faultline_scenario::{library, library_scenario, protocols};
+use faultline_session::{DisplayState, HeadlessRun, Session};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 

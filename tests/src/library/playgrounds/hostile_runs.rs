@@ -1,8 +1,10 @@
 //! Random runs in which sentences most easily overstate.
 
+use faultline_analysis::chaos::chaos;
 use faultline_kernel::{KeyedRng, NodeId, RngPurpose, Span, Time};
-use faultline_lab::chaos::chaos;
-use faultline_lab::{HeadlessRun, Input, Scenario, ScheduledInput, protocols};
+use faultline_scenario::{Input, Scenario, protocols};
+use faultline_session::HeadlessRun;
+use faultline_sim::ScheduledInput;
 
 /// A knob with a higher limit is a size or a time, which other random runs vary.
 const CHOICES_MAX: u64 = 4;

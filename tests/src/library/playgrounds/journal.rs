@@ -2,13 +2,12 @@
 
 use crate::library::pictures::go_to;
 use crate::support::random_commands::{self, open};
+use faultline_analysis::chaos::chaos;
+use faultline_explain::playground::{self, ControlChange, Follower, JournalLine, SentenceRow};
+use faultline_explain::{settings, why};
 use faultline_kernel::{NodeId, Span, Time};
-use faultline_lab::chaos::chaos;
-use faultline_lab::playground::{self, ControlChange, Follower, JournalLine, SentenceRow};
-use faultline_lab::{
-    Command, DisplayState, HeadlessRun, Input, Session, describe, library_scenario, link, saved,
-    settings, why,
-};
+use faultline_scenario::{Input, library_scenario, link};
+use faultline_session::{Command, DisplayState, HeadlessRun, Session, describe, saved};
 
 const N1: NodeId = NodeId(0);
 

@@ -45,8 +45,8 @@ mod true_words;
 mod truth;
 
 use crate::parallel::for_each_on_all_cores;
-use faultline_lab::playground::SCENE;
-use faultline_lab::{Scenario, library_scenario, protocols};
+use faultline_scenario::catalogue::protocol_catalogue::PLAYGROUND as SCENE;
+use faultline_scenario::{Scenario, library_scenario, protocols};
 use std::path::PathBuf;
 
 /// Checks the playground of each protocol from its start, and fails with all that is wrong.

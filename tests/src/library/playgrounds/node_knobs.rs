@@ -1,8 +1,10 @@
 //! A knob that names a node is offered at that node, and so is the way back.
 
 use super::{check_each, file_of};
-use faultline_lab::playground::{KnobOffer, knobs_at};
-use faultline_lab::{NodeId, Session, settings};
+use faultline_explain::playground::{KnobOffer, knobs_at};
+use faultline_explain::settings;
+use faultline_kernel::NodeId;
+use faultline_session::Session;
 
 fn after(session: &Session, offer: &KnobOffer) -> Session {
     let rows = settings::knob_settings(session).concat();

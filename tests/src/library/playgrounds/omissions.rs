@@ -5,13 +5,12 @@ use super::hostile_runs::hostile_run;
 use super::truth::Auditor;
 use crate::library::pictures::go_to;
 use crate::support::random_commands::open;
+use faultline_explain::playground;
 use faultline_kernel::playground::{Claim, Sentence};
 use faultline_kernel::{NodeId, Span, Time};
-use faultline_lab::{
-    Command, DisplayState, HeadlessRun, Input, Scenario, ScheduledInput, Session, describe,
-    playground,
-};
-use faultline_sim::EventKind;
+use faultline_scenario::{Input, Scenario};
+use faultline_session::{Command, DisplayState, HeadlessRun, Session, describe};
+use faultline_sim::{EventKind, ScheduledInput};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// By then, every start has elected its leader and served its first request.

@@ -4,11 +4,11 @@ use super::check_each;
 use super::retelling::wait;
 use crate::library::pictures::go_to;
 use crate::support::random_commands::{apply, open, random_input};
+use faultline_explain::playground::other_actions::without_action;
+use faultline_explain::{playground, settings};
 use faultline_kernel::{KeyedRng, RngPurpose, Time};
-use faultline_lab::playground::other_actions::without_action;
-use faultline_lab::{
-    Command, DisplayState, HeadlessRun, Input, Scenario, Session, playground, saved, settings,
-};
+use faultline_scenario::{Input, Scenario};
+use faultline_session::{Command, DisplayState, HeadlessRun, Session, saved};
 use faultline_sim::EventKind;
 
 /// By day there are fewer runs of each protocol.

@@ -2,9 +2,11 @@
 
 use super::journal::Reader;
 use crate::support::random_commands::open;
+use faultline_explain::playground::{self, SentenceRow};
+use faultline_explain::settings;
 use faultline_kernel::{NodeId, Time};
-use faultline_lab::playground::{self, SentenceRow};
-use faultline_lab::{DisplayState, Input, Scenario, settings};
+use faultline_scenario::{Input, Scenario};
+use faultline_session::DisplayState;
 
 const N1: NodeId = NodeId(0);
 const N2: NodeId = NodeId(1);

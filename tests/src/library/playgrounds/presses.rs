@@ -3,9 +3,11 @@
 use super::check_each;
 use crate::library::pictures::go_to;
 use crate::support::random_commands::open;
-use faultline_kernel::Time;
-use faultline_lab::playground::{self, ControlChange, Follower, explain_change, start_scene};
-use faultline_lab::{Command, DisplayState, Input, NodeId, Session, describe, library_scenario};
+use faultline_explain::playground::{self, ControlChange, Follower, explain_change};
+use faultline_kernel::{NodeId, Time};
+use faultline_scenario::catalogue::protocol_catalogue::start_scene;
+use faultline_scenario::{Input, library_scenario};
+use faultline_session::{Command, DisplayState, Session, describe};
 
 fn started(protocol: &str) -> Session {
     let mut session = open(&library_scenario(protocol, start_scene(protocol)).expect(protocol));

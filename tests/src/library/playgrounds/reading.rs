@@ -2,10 +2,13 @@
 
 use crate::library::pictures::{STAGES, go_to, texts};
 use crate::support::random_commands::open;
+use faultline_explain::playground::{self, Follower, SentenceRow};
 use faultline_kernel::{NodeId, Time};
-use faultline_lab::picture::{Figures, Shape, Subject};
-use faultline_lab::playground::{self, Follower, SCENE, SentenceRow};
-use faultline_lab::{Command, DisplayState, Input, Session, describe, library_scenario};
+use faultline_picture::{Shape, Subject};
+use faultline_scenario::catalogue::protocol_catalogue::PLAYGROUND as SCENE;
+use faultline_scenario::{Input, library_scenario};
+use faultline_session::picture::Figures;
+use faultline_session::{Command, DisplayState, Session, describe};
 
 const FRAME_MS: f64 = 50.0;
 const LEADER: NodeId = NodeId(0);

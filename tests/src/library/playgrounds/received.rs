@@ -2,18 +2,18 @@
 
 use super::retelling::{act, wait};
 use crate::support::random_commands::{apply, open, sandbox};
-use faultline_kernel::NodeId;
-use faultline_lab::before_and_after::{BeforeAndAfter, shown_run};
-use faultline_lab::drawing::Theme;
-use faultline_lab::film::{Film, FilmPart, FilmProgress};
-use faultline_lab::playground::gist::{gist, with_title};
-use faultline_lab::playground::other_actions::{
+use faultline_analysis::before_and_after::{BeforeAndAfter, shown_run};
+use faultline_explain::playground::gist::{gist, with_title};
+use faultline_explain::playground::other_actions::{
     has_dropped_actions, with_dropped_actions, without_action,
 };
-use faultline_lab::playground::{self, Follower, SCENE, buttons_at};
-use faultline_lab::{
-    Command, DisplayState, Input, Scenario, Session, library_scenario, link, saved,
-};
+use faultline_explain::playground::{self, Follower, buttons_at};
+use faultline_kernel::NodeId;
+use faultline_lab::drawing::Theme;
+use faultline_lab::film::{Film, FilmPart, FilmProgress};
+use faultline_scenario::catalogue::protocol_catalogue::PLAYGROUND as SCENE;
+use faultline_scenario::{Input, Scenario, library_scenario, link};
+use faultline_session::{Command, DisplayState, Session, saved};
 
 const N1: NodeId = NodeId(0);
 
@@ -140,7 +140,7 @@ fn actions_that_a_branch_has_dropped_can_be_kept() {
 
 #[test]
 fn the_later_lines_of_a_script_are_not_offered_as_the_readers_actions() {
-    let played = faultline_lab::script::play("raft 3\nn1 times out\ncrash n1\nn2 times out");
+    let played = faultline_scenario::script::play("raft 3\nn1 times out\ncrash n1\nn2 times out");
     let mut session = open(&played.into_scenario().expect("it plays"));
     wait(&mut session, 1);
     act(&mut session, Input::Crash { node: NodeId(2) }, 0);
@@ -149,7 +149,7 @@ fn the_later_lines_of_a_script_are_not_offered_as_the_readers_actions() {
 
 #[test]
 fn the_timers_of_a_script_still_run_without_the_action_that_started_them() {
-    let story = faultline_lab::script::play("raft 5\nn1 times out\ncrash n1\n> Down.");
+    let story = faultline_scenario::script::play("raft 5\nn1 times out\ncrash n1\n> Down.");
     let story = story.into_scenario().expect("it plays");
     let mut session = crate::support::reading::at_step(&story, 0);
     act(&mut session, Input::Crash { node: NodeId(1) }, 1_000);

@@ -4,10 +4,12 @@ use super::check_each;
 use crate::library::pictures::{STAGES, go_to, outlines, texts};
 use crate::support::random_commands;
 use crate::support::random_commands::{apply, open};
+use faultline_explain::playground::{self, SentenceRow};
 use faultline_kernel::{NodeId, Span};
-use faultline_lab::picture::{Figures, Picture, Rect, Shape, Subject};
-use faultline_lab::playground::{self, SentenceRow};
-use faultline_lab::{Command, DisplayState, HeadlessRun, Input, Session, describe, saved};
+use faultline_picture::{Picture, Rect, Shape, Subject};
+use faultline_scenario::Input;
+use faultline_session::picture::Figures;
+use faultline_session::{Command, DisplayState, HeadlessRun, Session, describe, saved};
 use faultline_sim::EventKind;
 
 const FOLLOWER: NodeId = NodeId(2);

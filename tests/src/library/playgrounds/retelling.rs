@@ -4,11 +4,12 @@ use super::check_each;
 use crate::library::pictures::go_to;
 use crate::support::in_language::in_language;
 use crate::support::random_commands::{apply, open, random_session, sandbox};
+use faultline_explain::playground::{self, JournalIcon};
+use faultline_explain::retelling::{RETOLD_STEPS_MAX, retold};
 use faultline_kernel::{NodeId, Span, Time};
 use faultline_lab::drawing::{StoryDrawing, StoryOptions, StoryViewKind, Theme};
-use faultline_lab::playground::{self, JournalIcon};
-use faultline_lab::retelling::{RETOLD_STEPS_MAX, retold};
-use faultline_lab::{Command, DisplayState, Input, Scenario, Session, StoryPhase, describe, saved};
+use faultline_scenario::{Input, Scenario};
+use faultline_session::{Command, DisplayState, Session, StoryPhase, describe, saved};
 
 pub(super) fn wait(session: &mut Session, milliseconds: u64) {
     go_to(session, session.timeline().moment().time + Span::millis(milliseconds));

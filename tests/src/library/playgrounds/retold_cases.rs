@@ -5,15 +5,15 @@ use crate::library::pictures::go_to;
 use crate::library::tours::{scripts, tours};
 use crate::support::library_scenarios::{sampled_scenarios, without_steps};
 use crate::support::random_commands::{open, sandbox};
+use faultline_explain::playground::{self, buttons_at};
+use faultline_explain::retelling::{RETOLD_STEPS_MAX, retold, retold_scenario};
 use faultline_kernel::{NodeId, Time};
 use faultline_lab::drawing::{StoryViewKind, Theme};
 use faultline_lab::film::{FRAME_MS, Film, FilmPart, FilmProgress};
 use faultline_lab::handout::Handout;
-use faultline_lab::playground::{self, buttons_at};
-use faultline_lab::retelling::{RETOLD_STEPS_MAX, retold, retold_scenario};
-use faultline_lab::{
-    DisplayState, Input, Party, Scenario, ScheduledInput, Session, link, saved, script,
-};
+use faultline_scenario::{Input, Scenario, link, script};
+use faultline_session::{DisplayState, Session, saved};
+use faultline_sim::{Party, ScheduledInput};
 
 fn cut(sides: &[&[u32]]) -> Input {
     let side = |side: &&[u32]| side.iter().map(|node| Party::Node(NodeId(*node))).collect();
@@ -131,7 +131,7 @@ fn a_violation_is_told_among_many_actions() {
     (0..5).for_each(|node| act(&mut session, Input::Restart { node: NodeId(node) }, 1));
     (0..20).for_each(|_| ask(&mut session, 0, 100));
     let mut violations = playground::journal_of(&session, &DisplayState::default());
-    violations.retain(|line| line.icon == faultline_lab::playground::JournalIcon::Violation);
+    violations.retain(|line| line.icon == faultline_explain::playground::JournalIcon::Violation);
     assert!(!violations.is_empty());
     tells(&session, &Vec::from_iter(violations.iter().map(|line| line.text.as_str())));
 }
@@ -164,12 +164,12 @@ fn a_what_if_keeps_the_steps_before_it_and_an_untouched_story_keeps_all() {
         let text = captions(&story);
         let (before, after) = text.split_once("now loses 12.3").expect(&own.title);
         let kept = story.steps.iter().filter(|step| step.at_us < time);
-        let is_own = |it: &faultline_lab::Step| {
+        let is_own = |it: &faultline_scenario::Step| {
             own.steps.iter().any(|old| old.at_us <= time && old.text == it.text)
         };
         assert!(kept.clone().all(is_own), "{}: {before}", own.title);
         assert!(index < 2 || kept.count() > 0, "{before}");
-        let is_later = |it: &&faultline_lab::Step| it.at_us > time && it.text.len() > 80;
+        let is_later = |it: &&faultline_scenario::Step| it.at_us > time && it.text.len() > 80;
         assert!(own.steps.iter().filter(is_later).all(|it| !after.contains(&it.text)), "{text}");
         assert!(shows_same_run(&mut session, &story), "{}", own.title);
     });

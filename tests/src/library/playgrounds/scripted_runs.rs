@@ -6,7 +6,8 @@ use crate::parallel::for_each_on_all_cores;
 use crate::support::iterations::iterations;
 use crate::support::random_script::random_script;
 use faultline_kernel::{Time, Value};
-use faultline_lab::{HeadlessRun, Input, Scenario, script};
+use faultline_scenario::{Input, Scenario, script};
+use faultline_session::HeadlessRun;
 use faultline_sim::EventKind;
 use std::collections::BTreeSet;
 

@@ -4,13 +4,14 @@ use super::truth::Auditor;
 use super::{check_each, file_of};
 use crate::library::pictures::{STAGES, go_to, shape_flaws, text_flaws};
 use crate::library::receipts::{grade, receipt};
-use faultline_kernel::{Span, Time};
-use faultline_lab::course::{Course, Item, Progress};
-use faultline_lab::picture::Figures;
-use faultline_lab::playground::{self, Follower, Narration, SentenceRow, goals_of};
-use faultline_lab::{
-    Command, DisplayState, NodeId, Scenario, ScheduledInput, Session, describe, saved, settings,
-};
+use faultline_explain::playground::{self, Follower, Narration, SentenceRow, goals_of};
+use faultline_explain::settings;
+use faultline_kernel::{NodeId, Span, Time};
+use faultline_scenario::Scenario;
+use faultline_session::picture::Figures;
+use faultline_session::{Command, DisplayState, Session, describe, saved};
+use faultline_sim::ScheduledInput;
+use faultline_teaching::course::{Course, Item, Progress};
 use serde::Deserialize;
 use serde_json::Value;
 use std::collections::BTreeMap;

@@ -2,9 +2,11 @@
 
 use super::check_each;
 use crate::library::pictures::go_to;
-use faultline_kernel::{NodeId, Time};
-use faultline_lab::settings::{self, Setting, SettingRow};
-use faultline_lab::{Command, Input, RoleShape, Scenario, Session, describe, playground, saved};
+use faultline_explain::playground;
+use faultline_explain::settings::{self, Setting, SettingRow};
+use faultline_kernel::{NodeId, RoleShape, Time};
+use faultline_scenario::{Input, Scenario};
+use faultline_session::{Command, Session, describe, saved};
 
 /// Of a longer slider, so many values are tried at even distances.
 const VALUES_MAX: u64 = 200;

@@ -4,9 +4,12 @@ use super::check_each;
 use crate::library::pictures::{STAGES, go_to, outlines};
 use crate::support::iterations::in_turn;
 use crate::support::random_commands::{apply, open};
+use faultline_explain::playground;
 use faultline_kernel::{NodeId, Span};
-use faultline_lab::picture::{Figures, Picture, Point, partition};
-use faultline_lab::{Command, DisplayState, Input, Scenario, Session, describe, playground, saved};
+use faultline_picture::{Picture, Point, partition};
+use faultline_scenario::{Input, Scenario};
+use faultline_session::picture::Figures;
+use faultline_session::{Command, DisplayState, Session, describe, saved};
 
 /// A reader who watches the nodes.
 struct Watcher {
@@ -121,7 +124,8 @@ fn no_fault_repair_or_request_moves_a_node() {
 #[cfg(not(feature = "selection"))]
 fn no_node_makes_way_for_the_headings_of_a_view_that_counts_only_in_a_partition() {
     for (protocol, view) in [("raft", "logs"), ("antientropy", "sites"), ("broadcast", "tree")] {
-        let start = faultline_lab::library_scenario(protocol, super::SCENE).expect("it is there");
+        let start =
+            faultline_scenario::library_scenario(protocol, super::SCENE).expect("it is there");
         let mut session = open(&start);
         session.set_view(view);
         assert_eq!(

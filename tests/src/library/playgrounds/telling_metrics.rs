@@ -1,11 +1,12 @@
 //! Each protocol has two or three telling metrics, which its playground can show.
 
 use super::check_each;
-use faultline_lab::before_and_after::{Values, shown_run, telling_end};
-use faultline_lab::metrics::{measure, telling_metrics};
-use faultline_lab::{
-    Command, Input, Scenario, Session, Span, Time, describe, playground, settings,
-};
+use faultline_analysis::before_and_after::{Values, shown_run, telling_end};
+use faultline_analysis::metrics::{measure, telling_metrics};
+use faultline_explain::{playground, settings};
+use faultline_kernel::{Span, Time};
+use faultline_scenario::{Input, Scenario};
+use faultline_session::{Command, Session, describe};
 
 fn apply(session: &mut Session, command: Command) {
     session.apply(command).expect("it is possible");
@@ -75,7 +76,7 @@ fn each_telling_metric_has_words_and_a_value_and_a_control_moves_one() {
 
 #[test]
 fn the_table_of_telling_metrics_names_only_metrics_that_exist() {
-    let table = include_str!("../../../../crates/core/src/analysis/metrics/telling.txt");
+    let table = include_str!("../../../../crates/lab/analysis/src/analysis/metrics/telling.txt");
     check_each(|start| {
         let found = telling_metrics(&start.protocol).len();
         let own = table.lines().filter(|line| line.split(' ').next() == Some(&start.protocol));

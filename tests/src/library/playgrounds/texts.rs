@@ -9,7 +9,7 @@ pub(super) struct Texts(pub(super) BTreeMap<String, String>);
 
 impl Texts {
     pub(super) fn of(protocol: &str) -> Self {
-        let common = include_str!("../../../../crates/core/src/playground/en.ftl");
+        let common = include_str!("../../../../crates/lab/explain/src/playground/en.ftl");
         let (own, prefix) =
             (file_of(protocol, "presentation/playground.ftl"), format!("{protocol}-"));
         let (mut messages, mut id) = (BTreeMap::<String, String>::new(), "");
@@ -39,7 +39,7 @@ fn every_sentence_leads_to_a_concept_and_every_goal_has_a_hint_and_says_what_it_
     check_each(|start| {
         let problem = |(id, source): (String, String)| {
             let concept = source.lines().find_map(|line| line.trim().strip_prefix(".concept = "));
-            let exists = |id| in_crates(&format!("concepts/texts/{id}.toml")).exists();
+            let exists = |id| in_crates(&format!("teaching/concepts/texts/{id}.toml")).exists();
             let is_whole = match id.split('-').next() {
                 Some("says") => concept.is_some_and(exists),
                 Some("decision") => concept.is_none_or(exists),

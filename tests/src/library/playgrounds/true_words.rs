@@ -1,9 +1,10 @@
 //! Runs in which a line of the journal or a sentence is easily false, early or missing.
 
+use faultline_explain::playground::{self, Journal};
+use faultline_explain::retelling::retold_scenario;
 use faultline_kernel::Time;
-use faultline_lab::playground::{self, Journal};
-use faultline_lab::retelling::retold_scenario;
-use faultline_lab::{HeadlessRun, Scenario, library_scenario, script};
+use faultline_scenario::{Scenario, library_scenario, script};
+use faultline_session::HeadlessRun;
 use serde_json::{Value, json};
 
 fn scripted(text: &str) -> Scenario {

@@ -5,11 +5,13 @@ use super::claims::Facts;
 use super::hostile_runs::hostile_run;
 use super::texts::Texts;
 use crate::support::iterations::iterations;
+use faultline_analysis::chaos::{ExtremeRun, chaos};
+use faultline_explain::playground;
 use faultline_kernel::illustration::{Argument, Phrase};
 use faultline_kernel::playground::{Claim, Sentence};
 use faultline_kernel::{Span, Time, Value};
-use faultline_lab::chaos::{ExtremeRun, chaos};
-use faultline_lab::{HeadlessRun, Input, Scenario, library, library_scenario, playground};
+use faultline_scenario::{Input, Scenario, library, library_scenario};
+use faultline_session::HeadlessRun;
 use std::collections::BTreeMap;
 
 /// How long a run with random faults is, and at how many moments it is looked at.

@@ -3,11 +3,11 @@
 use super::{Played, about, with_pseudocode};
 use crate::parallel::{for_each_on_all_cores, on_all_cores};
 use crate::support::iterations::IS_FULL;
-use faultline_kernel::Value;
+use faultline_explain::why::{self, SequenceDiagram};
 use faultline_kernel::illustration::PastRequest;
-use faultline_lab::picture::{Explanation, Picture, Point, Rect, Shape, Subject};
-use faultline_lab::why::{self, SequenceDiagram};
-use faultline_lab::{ExchangeRole, NodeId, Scenario, Time, protocols};
+use faultline_kernel::{ExchangeRole, NodeId, Time, Value};
+use faultline_picture::{Explanation, Picture, Point, Rect, Shape, Subject};
+use faultline_scenario::{Scenario, protocols};
 use faultline_sim::EventKind;
 use std::collections::BTreeSet;
 
@@ -137,7 +137,7 @@ fn a_decision_is_drawn_with_every_reply_that_it_counted() {
 #[test]
 fn a_commit_is_drawn_with_a_majority_even_if_its_replies_answer_different_messages() {
     let counts = on_all_cores(6, |seed| {
-        let scenario = faultline_lab::chaos::chaos(&super::start("raft"), seed, super::END);
+        let scenario = faultline_analysis::chaos::chaos(&super::start("raft"), seed, super::END);
         let played = Played::until(scenario.expect("Raft has random faults"), super::END);
         for event in played.notes("commits") {
             let drawn = repliers(&played, event, &["append-accepted"]);

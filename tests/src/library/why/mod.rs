@@ -4,12 +4,13 @@ mod diagrams;
 mod pseudocode;
 mod reasons;
 
-use faultline_lab::chaos::random_scenario;
-use faultline_lab::picture::Explanation;
-use faultline_lab::playground::SCENE;
-use faultline_lab::{
-    Command, HeadlessRun, Scenario, Session, Time, library_scenario, protocols, why,
-};
+use faultline_analysis::chaos::random_scenario;
+use faultline_explain::why;
+use faultline_kernel::Time;
+use faultline_picture::Explanation;
+use faultline_scenario::catalogue::protocol_catalogue::PLAYGROUND as SCENE;
+use faultline_scenario::{Scenario, library_scenario, protocols};
+use faultline_session::{Command, HeadlessRun, Session};
 use faultline_sim::EventKind;
 
 const END: Time = Time(2_000_000);

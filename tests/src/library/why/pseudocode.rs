@@ -2,10 +2,12 @@
 
 use super::{Played, about, start, with_pseudocode};
 use crate::parallel::for_each_on_all_cores;
+use faultline_explain::settings::{self, Setting};
+use faultline_explain::why;
 use faultline_kernel::Importance;
-use faultline_lab::picture::Explanation;
-use faultline_lab::settings::{self, Setting};
-use faultline_lab::{Session, library, protocols, why};
+use faultline_picture::Explanation;
+use faultline_scenario::{library, protocols};
+use faultline_session::Session;
 use faultline_sim::EventKind;
 use std::collections::BTreeSet;
 use toml::Value;
@@ -103,7 +105,7 @@ fn every_line_is_reached_by_some_run() {
 
         let rows = library().into_iter().filter(|row| row.protocol == protocol);
         let scenarios =
-            rows.filter_map(|row| faultline_lab::library_scenario(protocol, row.id).ok());
+            rows.filter_map(|row| faultline_scenario::library_scenario(protocol, row.id).ok());
         let stories = scenarios.filter(|it| !it.is_swarm()).map(|story| {
             let end = story.default_end().max(super::END);
             Played::until(story, end)
@@ -161,7 +163,8 @@ fn a_note_of_an_extension_is_not_given_a_line_of_the_core() {
 
 #[test]
 fn a_miner_that_is_asked_for_blocks_does_not_apply_the_line_of_the_one_that_asks() {
-    let story = faultline_lab::library_scenario("blockchain", "two-histories").expect("it exists");
+    let story =
+        faultline_scenario::library_scenario("blockchain", "two-histories").expect("it exists");
     let end = story.default_end();
     let played = Played::until(story, end);
     let is_question = |event: &u32| {

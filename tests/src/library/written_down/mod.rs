@@ -5,9 +5,11 @@ mod reader;
 mod wording;
 
 use crate::support::random_commands::settle;
-use faultline_lab::script::{self, RemarkKind};
+use faultline_kernel::Time;
 use faultline_lab::writing::write_down;
-use faultline_lab::{Command, HeadlessRun, Input, Scenario, Session, Time, link, saved};
+use faultline_scenario::{Input, Scenario, link, script};
+use faultline_script::RemarkKind;
+use faultline_session::{Command, HeadlessRun, Session, saved};
 use faultline_sim::EventKind;
 
 fn apply(session: &mut Session, command: Command) {
@@ -48,7 +50,7 @@ fn written(session: &Session) -> Result<String, String> {
 
 /// The inputs that a script has inside `from s1=…`.
 fn hidden_inputs(text: &str) -> Vec<(Time, Input)> {
-    let first = script::first_line(text).unwrap();
+    let first = faultline_script::first_line(text).unwrap();
     let record = first.strip_prefix("from ").filter(|it| it.starts_with("s1="));
     let inputs = record.into_iter().flat_map(|it| link::decode(it).unwrap().inputs);
     inputs.map(|it| (it.at, it.input)).collect()

@@ -5,11 +5,12 @@ use super::{hidden_inputs, written};
 use crate::library::tours::{scripts, tours};
 use crate::parallel::for_each_on_all_cores;
 use crate::support::iterations::{IS_FULL, iterations};
-use faultline_lab::playground::{self, STARTS, carried, start_scene};
+use faultline_explain::playground::{self, carried};
+use faultline_kernel::Time;
 use faultline_lab::writing::write_down;
-use faultline_lab::{
-    Command, Input, Scenario, Time, library, library_scenario, link, protocols, saved, script,
-};
+use faultline_scenario::catalogue::protocol_catalogue::{STARTS, start_scene};
+use faultline_scenario::{Input, Scenario, library, library_scenario, link, protocols};
+use faultline_session::{Command, saved};
 
 /// One of so many stories and chapters of tours is taken.
 const STRIDE: usize = if IS_FULL { 1 } else { 4 };
@@ -136,7 +137,8 @@ fn a_what_if_in_a_tour_continues_its_script() {
         }
         let (text, own) =
             (written(&reader.session)?, reader.session.timeline().opened_scenario().script());
-        let continues = script::first_line(&text) == own.and_then(script::first_line);
+        let continues =
+            faultline_script::first_line(&text) == own.and_then(faultline_script::first_line);
         if continues { Ok(()) } else { Err(format!("it begins otherwise\n{text}")) }
     });
 }

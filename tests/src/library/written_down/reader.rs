@@ -1,9 +1,10 @@
 //! A reader who does at random what the page offers.
 
 use crate::support::random_commands::settle;
-use faultline_kernel::{KeyedRng, RngPurpose};
-use faultline_lab::playground::{self, ControlChange, buttons_at, fresh_start};
-use faultline_lab::{Command, Input, NodeId, Scenario, Session, Time, describe, moves};
+use faultline_explain::playground::{self, ControlChange, buttons_at, fresh_start};
+use faultline_kernel::{KeyedRng, NodeId, RngPurpose, Time};
+use faultline_scenario::{Input, Scenario};
+use faultline_session::{Command, Session, describe, moves};
 
 pub(super) struct Reader {
     pub(super) session: Session,

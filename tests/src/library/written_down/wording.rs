@@ -2,9 +2,11 @@
 
 use super::reader::Reader;
 use super::{apply, hidden_inputs, written};
-use faultline_kernel::{Span, SpanRange};
+use faultline_explain::playground;
+use faultline_kernel::{NodeId, Span, SpanRange, Time};
 use faultline_lab::writing::{check_kind, write_down};
-use faultline_lab::{Command, Input, NodeId, Session, Time, library_scenario, playground, script};
+use faultline_scenario::{Input, library_scenario, script};
+use faultline_session::{Command, Session};
 use faultline_sim::Override;
 use serde_json::json;
 

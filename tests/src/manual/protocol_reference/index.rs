@@ -1,9 +1,10 @@
 //! The first page of the reference: all protocols, and what they have in common.
 
 use super::markdown::{Markdown, code};
+use faultline_analysis::metrics::metrics;
 use faultline_catalogue::Catalogue;
 use faultline_lab::listing;
-use faultline_lab::metrics::{MetricDescription, metrics};
+use faultline_scenario::base::metric_description::MetricDescription;
 
 const INTRODUCTION: &str = "Each page says what a protocol implements and leaves out, and has the \
     ids that [scripts](../scripts.md), [scenarios](../scenarios.md) and \

@@ -3,8 +3,9 @@
 use super::markdown::{Markdown, code, named};
 use super::page::meaning;
 use faultline_kernel::{NodeSpec, ProtocolInfo, StoredIn, Time};
-use faultline_lab::words::{self, word};
-use faultline_lab::{HeadlessRun, Scenario};
+use faultline_scenario::Scenario;
+use faultline_scenario::words::{self, word};
+use faultline_session::HeadlessRun;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// How long a scenario without an end is played.

@@ -5,9 +5,10 @@ use super::index::{common_metrics, metric_table};
 use super::markdown::{Markdown, code, named};
 use super::{in_repo, nodes, pictures, requests, scripts};
 use faultline_kernel::{Protocol, ProtocolConfig, ProtocolInfo};
-use faultline_lab::sources::library::aliases;
-use faultline_lab::words::{self, word};
-use faultline_lab::{KnobListing, ProtocolListing, Scenario, find_scenario, listing};
+use faultline_lab::{KnobListing, ProtocolListing, listing};
+use faultline_scenario::sources::library::aliases;
+use faultline_scenario::words::{self, word};
+use faultline_scenario::{Scenario, find_scenario};
 use std::fs;
 
 pub(super) fn of<P: Protocol>() -> String {

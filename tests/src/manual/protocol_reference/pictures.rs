@@ -2,7 +2,8 @@
 
 use super::in_repo;
 use super::markdown::{Markdown, code, named};
-use faultline_lab::{Scenario, Session, describe};
+use faultline_scenario::Scenario;
+use faultline_session::{Session, describe};
 use std::fs;
 
 pub(super) fn write(page: &mut Markdown, protocol: &str, folder: &str) {

@@ -2,8 +2,8 @@
 
 use super::markdown::{Markdown, code};
 use faultline_kernel::{Protocol, ProtocolRequest, RequestView};
-use faultline_lab::words::{TextArgument, say_parts};
-use faultline_lab::{Input, Scenario};
+use faultline_scenario::words::{TextArgument, say_parts};
+use faultline_scenario::{Input, Scenario};
 use serde_json::Value;
 use std::collections::BTreeMap;
 

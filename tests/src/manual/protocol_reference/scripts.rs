@@ -1,12 +1,13 @@
 //! The words that a protocol has in scripts.
 
 use super::markdown::{Markdown, capitalised, code};
-use faultline_lab::script::{self, Glossary};
+use faultline_scenario::script;
+use faultline_script::Glossary;
 use std::collections::BTreeMap;
 
 pub(super) fn write(page: &mut Markdown, protocol: &str) {
     let (about, _) =
-        faultline_lab::protocols().find(|(about, _)| about.id == protocol).expect(protocol);
+        faultline_scenario::protocols().find(|(about, _)| about.id == protocol).expect(protocol);
     let example = script::examples().iter().find(|(name, _)| *name == protocol);
     let (_, example) = example.expect("every protocol has an example");
     let glossary = script::glossary(example).expect("its first line is right");

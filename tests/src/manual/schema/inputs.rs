@@ -3,7 +3,7 @@
 use super::keys::{SCENARIOS, description, expected_by};
 use super::values::{add_key, require, spellings, written};
 use crate::manual::tables::{Row, code_in, names, rows_under, set};
-use faultline_lab::ScheduledInput;
+use faultline_sim::ScheduledInput;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 

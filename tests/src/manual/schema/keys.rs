@@ -3,11 +3,10 @@
 use super::Definitions;
 use super::values::{add_key, any_of_keys, refer, require, spellings, written};
 use crate::manual::tables::{code_in, names, row, rows_under, set};
-use faultline_lab::scenario::{Branch, Network};
-use faultline_lab::{
-    Expectation, MessageId, Moment, Pointer, Scenario, ScheduledInput, ScopedNetwork,
-};
-use faultline_sim::Workload;
+use faultline_picture::Moment;
+use faultline_scenario::scenario::{Branch, Network};
+use faultline_scenario::{Expectation, Pointer, Scenario, ScopedNetwork};
+use faultline_sim::{MessageId, ScheduledInput, Workload};
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;

@@ -3,8 +3,9 @@
 use super::Definitions;
 use super::values::refer;
 use faultline_kernel::{Protocol, ProtocolConfig, ProtocolInfo, ProtocolRequest};
-use faultline_lab::sources::library::aliases;
-use faultline_lab::{KnobListing, ProtocolListing, listing, words};
+use faultline_lab::{KnobListing, ProtocolListing, listing};
+use faultline_scenario::sources::library::aliases;
+use faultline_scenario::words;
 use serde_json::{Value, json};
 use std::cell::RefCell;
 

@@ -36,7 +36,7 @@ pub(super) fn definitions() -> Definitions {
         "range": range("time"),
         "range-us": range("time-us"),
         "range-ms-or-s": range("time-ms-or-s"),
-        "format": { "const": faultline_lab::scenario::FORMAT },
+        "format": { "const": faultline_scenario::scenario::FORMAT },
         "rng": { "enum": [1, 2] },
         "view": { "enum": ["logs", "space-time"] },
         "time-model": { "enum": ["cycles", "timed"] },

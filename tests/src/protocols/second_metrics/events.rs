@@ -1,7 +1,8 @@
 //! The log of a run as a plain list, and the state of its nodes and links after each event.
 
 use faultline_kernel::{NodeId, Time, Value};
-use faultline_lab::{HeadlessRun, Scenario};
+use faultline_scenario::Scenario;
+use faultline_session::HeadlessRun;
 use faultline_sim::{EventKind, Input, Party, Record, is_in_crash_share};
 use std::collections::BTreeSet;
 

@@ -13,7 +13,7 @@ use crate::parallel::on_all_cores;
 use crate::support::iterations::{iterations, print_result};
 use clients::{Requests, percentile};
 use events::Run;
-use faultline_lab::metrics::{measure, metrics};
+use faultline_analysis::metrics::{measure, metrics};
 use faultline_sim::EventKind;
 use leaders::{PAXOS_PROPOSALS, RAFT_ELECTIONS};
 use rumours::Spreading;

@@ -1,10 +1,12 @@
 //! Random runs with faults, changes of members and hidden spares.
 
 use crate::support::chaos_scenarios::{self, FAULTS_END, UNTIL};
+use faultline_analysis::chaos::{
+    ALL_FAULTS, LONG_PARTITIONS, RAPID_FAULTS, RandomClients, chaos_with,
+};
 use faultline_kernel::{KeyedRng, NodeId, RngPurpose, Span, Time};
-use faultline_lab::chaos::{ALL_FAULTS, LONG_PARTITIONS, RAPID_FAULTS, RandomClients, chaos_with};
-use faultline_lab::{Input, Scenario, ScheduledInput};
-use faultline_sim::{Override, Workload};
+use faultline_scenario::{Input, Scenario};
+use faultline_sim::{Override, ScheduledInput, Workload};
 
 /// The run of a protocol under a seed, and its end, which is often in the middle of a fault.
 pub(super) fn random_run(protocol: &str, seed: u64) -> (Scenario, Time) {

@@ -7,7 +7,7 @@ use crate::code::open_exercise::OpenExercise;
 use crate::code::{choice, kept};
 use crate::opening::host_results;
 use crate::state::progress;
-use faultline_lab::code::Workload;
+use faultline_foreign::Workload;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -3,7 +3,6 @@
 use super::order::Order;
 use super::past_exams::{self, Action};
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::protocol_title;
 use crate::base::words;
 use crate::browser::clock::end_of_task;
 use crate::browser::mount_page::add_styles;
@@ -14,7 +13,8 @@ use crate::course::parts::{button, card, save, typed};
 use crate::opening::local_files::file_name;
 use crate::state::drafts::DraftKind;
 use crate::widgets::icons::{Icon, icon};
-use faultline_lab::problem::{Exam, Kind, Paper, kinds};
+use faultline_scenario::protocol_title;
+use faultline_teaching::problem::{Exam, Kind, Paper, kinds};
 use std::sync::Once;
 use yew::prelude::*;
 

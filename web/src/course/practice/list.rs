@@ -6,7 +6,7 @@ use crate::actions::user_actions::UserAction;
 use crate::base::words;
 use crate::course::parts::{link_button, link_to};
 use crate::glossary;
-use faultline_lab::problem::{Kind, kinds};
+use faultline_teaching::problem::{Kind, kinds};
 use yew::prelude::*;
 
 const FIRST_EXERCISE_LINK: &str = "p=code&scene=exercise-echo";

@@ -1,8 +1,8 @@
 //! What the form for exam sheets has, which determines the sheets and their key.
 
-use crate::base::lab::read_json;
 use crate::state::typed_texts::TypedTexts;
-use faultline_lab::problem::Kind;
+use faultline_scenario::read_json;
+use faultline_teaching::problem::Kind;
 
 /// The name under which the form is kept for a reload. Another tab begins with a new code, so that
 /// the next exam differs from the last one.

@@ -6,7 +6,7 @@ use crate::base::words;
 use crate::browser::page_url;
 use crate::course::parts::{card, date};
 use crate::state::drafts::{Draft, DraftKind, OpenDraft};
-use faultline_lab::problem::Kind;
+use faultline_teaching::problem::Kind;
 use yew::prelude::*;
 
 /// What the teacher does with one of them.

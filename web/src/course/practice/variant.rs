@@ -4,14 +4,14 @@ use super::{Page, Variant, kind_link};
 use crate::actions::course_place::offers_solver;
 use crate::actions::scenario_request::{Route, ScenarioRequest};
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Scenario, link};
 use crate::base::words;
 use crate::course::attempts;
 use crate::course::parts::{button, link_button, link_to};
 use crate::glossary;
 use crate::problem::{Feedback, ProblemCard};
-use faultline_lab::ask::Question;
-use faultline_lab::problem::{Answer, Kind};
+use faultline_ask::Question;
+use faultline_scenario::{Scenario, link};
+use faultline_teaching::problem::{Answer, Kind};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

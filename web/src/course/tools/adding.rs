@@ -1,17 +1,16 @@
 //! Finds the tours, stories, concepts, problems, exercises and goals that a course can have.
 
 use super::tour_choice::TourChoice;
-use crate::base::lab::{library, protocol_title};
 use crate::base::words;
 use crate::course::parts::{card, item_details, item_title, typed};
 use crate::dialog::command_palette::story_summaries;
 use crate::glossary;
 use faultline_concepts::search::{Query, Searchable};
-use faultline_lab::code::Exercise;
-use faultline_lab::course::Item;
-use faultline_lab::is_listed;
-use faultline_lab::problem::{Kind, kinds};
-use faultline_lab::tour::LISTINGS;
+use faultline_guests::code::Exercise;
+use faultline_scenario::{is_listed, library, protocol_title};
+use faultline_teaching::course::Item;
+use faultline_teaching::problem::{Kind, kinds};
+use faultline_teaching::tour::LISTINGS;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 

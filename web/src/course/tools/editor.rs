@@ -16,7 +16,7 @@ use crate::browser::persistence::{UnlessPersistent, reminder};
 use crate::course::parts::{button, item_details, item_title, request, typed};
 use crate::course::screen::{Screen, Visit};
 use crate::course::shelf::{OpenCourse, Shelf, StoredItem};
-use faultline_lab::course::{Course, ITEMS_MAX, Item, Mode};
+use faultline_teaching::course::{Course, ITEMS_MAX, Item, Mode};
 use gloo::utils::document;
 use std::rc::Rc;
 use yew::prelude::*;

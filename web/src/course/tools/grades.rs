@@ -10,7 +10,7 @@ use crate::course::parts::{button, file_button, folder_button, item_title, save,
 use crate::course::shelf::OpenCourse;
 use crate::opening::local_files::file_name;
 use crate::widgets::icons::{Icon, icon};
-use faultline_lab::course::{
+use faultline_teaching::course::{
     Course, CourseFile, FileKind, Grade, Gradebook, ItemGrade, ReceiptFile, RefusedFile, Roster,
     is_ignored_file, is_submitted_file,
 };

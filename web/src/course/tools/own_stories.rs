@@ -4,14 +4,14 @@
 use super::OPEN_RUN;
 use super::adding::view_choice;
 use crate::actions::scenario_request::ScenarioRequest;
-use crate::base::lab::{Scenario, protocol_title};
 use crate::base::words;
 use crate::course::files::NamedFile;
 use crate::course::parts::{button, card, file_button, typed};
 use crate::glossary;
 use crate::opening::drafts::{self, Content, Draft};
 use crate::opening::scenario_loading::{LoadOutcome, load_and_read};
-use faultline_lab::course::{Item, KEY_EVENTS_MAX};
+use faultline_scenario::{Scenario, protocol_title};
+use faultline_teaching::course::{Item, KEY_EVENTS_MAX};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -105,7 +105,7 @@ fn choices() -> Vec<(String, String, Origin)> {
 
 impl Origin {
     async fn item(&self) -> Result<Item, String> {
-        let text = |error: faultline_lab::Error| error.to_string();
+        let text = |error: faultline_scenario::Error| error.to_string();
         let scenario = match self {
             Self::Run(scenario) => (**scenario).clone(),
             Self::File(file) => read(&ScenarioRequest::file(file.read().await?)).await?,

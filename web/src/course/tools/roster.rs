@@ -3,7 +3,7 @@
 use crate::base::words;
 use crate::course::files::NamedFile;
 use crate::course::parts::{button, card, file_button};
-use faultline_lab::course::{Grade, Gradebook, RefusedFile, Roster, is_submitted_file};
+use faultline_teaching::course::{Grade, Gradebook, RefusedFile, Roster, is_submitted_file};
 use yew::prelude::*;
 
 /// Whether a file that came with the receipts is meant as the roster.

@@ -14,7 +14,7 @@ use crate::dialog::qr_code::QrCode;
 use crate::dialog::share::{CopyField, HandoutButtons, iframe_html, length_warning};
 use crate::opening::local_files::{file_name, save_blob};
 use crate::opening::single_file;
-use faultline_lab::course::{Course, Mode, scorm_package};
+use faultline_teaching::course::{Course, Mode, scorm_package};
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;

@@ -5,7 +5,7 @@ use crate::base::words;
 use crate::course::parts::{button, card, save};
 use crate::course::shelf::OpenCourse;
 use crate::opening::local_files::file_name;
-use faultline_lab::course::{Course, Gradebook};
+use faultline_teaching::course::{Course, Gradebook};
 use yew::prelude::*;
 
 /// The card that saves the teacher's file, if that differs from the students'.

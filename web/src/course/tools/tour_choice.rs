@@ -5,7 +5,7 @@ use crate::base::words;
 use crate::course::parts::{item_details, item_title};
 use crate::course::tour_item::chapters;
 use crate::widgets::icons::{Icon, icon};
-use faultline_lab::course::Item;
+use faultline_teaching::course::Item;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

@@ -3,8 +3,8 @@
 use super::shapes;
 use crate::diagram::geometry::Point;
 use crate::diagram::svg_element::{KeptElement, set_text};
-use faultline_lab::picture::animation::Key;
-use faultline_lab::picture::{Mark, Shape, Subject, TextLine};
+use faultline_picture::animation::Key;
+use faultline_picture::{Mark, Shape, Subject, TextLine};
 use web_sys::Element;
 
 /// How far ahead the element of a mark is looked for. Without a limit, each new mark would be

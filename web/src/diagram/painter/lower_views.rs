@@ -4,11 +4,11 @@
 //! that look alike are joined.
 
 use super::shapes;
-use crate::base::lab::MarkLevel;
 use crate::diagram::geometry::Point;
 use crate::diagram::svg_element::{Description, point_list};
-use faultline_lab::lower_views::{Drawing, Role, ViewMark};
-use faultline_lab::picture::{FONT_FAMILY, Paint, Shape, TextLine};
+use faultline_picture::lower_views::{Drawing, Role, ViewMark};
+use faultline_picture::{FONT_FAMILY, Paint, Shape, TextLine};
+use faultline_sim::MarkLevel;
 use yew::prelude::*;
 use yew::virtual_dom::VTag;
 

@@ -12,9 +12,9 @@ use crate::diagram::svg_element::{
     KeptElement, add_element, fill_in, keep_all, rect_attributes, set, toggle,
 };
 use crate::diagram::viewport::Viewport;
-use faultline_lab::Continuity;
-use faultline_lab::picture::animation::Animator;
-use faultline_lab::picture::{FONT_FAMILY, Mark, Picture, SIZE_MAX, Shape, Subject};
+use faultline_picture::animation::Animator;
+use faultline_picture::{FONT_FAMILY, Mark, Picture, SIZE_MAX, Shape, Subject};
+use faultline_session::Continuity;
 use layer::Layer;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};

@@ -5,7 +5,7 @@ use crate::diagram::geometry::{Point, Rect};
 use crate::diagram::svg_element::{
     Description, fill_in, number, point_list, rect_attributes, write_number,
 };
-use faultline_lab::picture::{Colour, Mark, Paint, Shape, Subject, TextLine};
+use faultline_picture::{Colour, Mark, Paint, Shape, Subject, TextLine};
 
 /// A browser paints in tiles, and for each goes through every path that touches it. A path of this
 /// size touches few of them.

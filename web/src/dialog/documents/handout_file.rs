@@ -1,10 +1,10 @@
 //! Puts a handout together.
 
 use super::pause_if_due;
-use crate::base::lab::Scenario;
 use crate::base::words;
 use crate::opening::local_files;
 use faultline_lab::handout::Handout;
+use faultline_scenario::Scenario;
 use std::rc::Rc;
 use yew::AttrValue;
 
@@ -34,7 +34,7 @@ pub(super) async fn make(
     handout.set_notes(&content.notes);
     let mut paused_at = 0.0;
     for story in content.stories.iter() {
-        let failed = |reason: faultline_lab::Error| {
+        let failed = |reason: faultline_scenario::Error| {
             let about =
                 [("title", story.title.as_str().into()), ("reason", reason.to_string().into())];
             words::say("page-handout-failed", &about)

@@ -3,7 +3,7 @@
 use super::call;
 use super::film_file::{new_context, read_pixels};
 use crate::base::words;
-use faultline_lab::picture::FONT_FAMILY;
+use faultline_picture::FONT_FAMILY;
 use js_sys::Reflect;
 
 /// No font has this character, so it shows what the browser draws in such a case.

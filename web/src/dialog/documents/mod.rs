@@ -12,15 +12,16 @@ pub(super) use film_file::FilmOrder;
 pub(crate) use handout_file::HandoutContent;
 pub(super) use handout_file::HandoutFile;
 
-use crate::base::lab::{Scenario, Session};
 use crate::browser::chunk::chunk;
 use crate::browser::clock::{end_of_task, now_ms};
 use crate::opening::banners::not_loaded;
 use crate::opening::local_files;
 use crate::state::lab_handle::LabHandle;
+use faultline_explain::retelling;
 use faultline_lab::drawing::{Still, StoryDrawing, StoryOptions, Style, Theme};
 use faultline_lab::film::{Film, FilmPart, FilmProgress};
-use faultline_lab::{Error, retelling};
+use faultline_scenario::{Error, Scenario};
+use faultline_session::Session;
 use js_sys::{Array, Function, Reflect, Uint8Array};
 use qrcode::{Color, EcLevel, QrCode};
 use std::pin::Pin;

@@ -4,8 +4,8 @@ use super::film_file::{new_context, read_pixels};
 use super::{call, save};
 use crate::base::words;
 use faultline_lab::drawing::{Still, Style};
-use faultline_lab::picture::{FONT_FAMILY, TextLine};
 use faultline_pdf::{Document, Lettering, Stencils};
+use faultline_picture::{FONT_FAMILY, TextLine};
 use js_sys::Reflect;
 use wasm_bindgen::JsValue;
 

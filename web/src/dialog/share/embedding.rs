@@ -6,7 +6,7 @@ use super::pane::{checkbox, folded};
 use super::{CopyField, FormProps};
 use crate::base::words;
 use crate::browser::page_url;
-use faultline_lab::export_text::xml_text;
+use faultline_scenario::export_text::xml_text;
 use faultline_wasm::view_options::SLIDERS_MAX;
 use yew::prelude::*;
 

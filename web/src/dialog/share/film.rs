@@ -4,14 +4,14 @@ use super::film_preview::FilmPreview;
 use super::pane::{Outcome, Task, actions, checkbox, folded, radios, select, setting, use_made};
 use super::run::{Run, RunProps};
 use super::subject::ShareAs;
-use crate::base::lab::Scenario;
 use crate::base::words;
 use crate::browser::run_chunks::load_protocol;
 use crate::dialog::documents::{self, FilmOrder};
 use crate::dialog::picture_export;
 use crate::opening::banners::not_loaded;
+use faultline_explain::playground;
 use faultline_lab::film::{Film, FilmPart, RUN_MS, usual_ends};
-use faultline_lab::playground;
+use faultline_scenario::Scenario;
 use std::rc::Rc;
 use yew::prelude::*;
 

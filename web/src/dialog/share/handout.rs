@@ -4,12 +4,12 @@ use super::pane::{
     Outcome, actions, checkbox, preview, radios, saved, setting, use_made, view_outcome,
 };
 use super::run::RunProps;
-use crate::base::lab::Scenario;
 use crate::base::words;
 use crate::browser::printing;
 use crate::dialog::documents::{self, HandoutContent, HandoutFile};
 use crate::opening::banners::not_loaded;
 use crate::opening::local_files;
+use faultline_scenario::Scenario;
 use std::pin::Pin;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;

@@ -5,7 +5,6 @@ use super::subject::ShareAs;
 use crate::actions::course_place::offers_writing;
 use crate::actions::tour_place::TourPlace;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Scenario, StoryPhase, link};
 use crate::base::words;
 use crate::browser::page_url;
 use crate::browser::run_chunks::load_protocol;
@@ -14,9 +13,10 @@ use crate::figure::footer;
 use crate::opening::banners::not_loaded;
 use crate::playground::{self, following};
 use crate::state::lab_handle::LabHandle;
+use faultline_analysis::swarm::SwarmSession;
 use faultline_lab::drawing::{STAGE_SIZE, Still};
-use faultline_lab::saved;
-use faultline_lab::swarm::SwarmSession;
+use faultline_scenario::{Scenario, link};
+use faultline_session::{StoryPhase, saved};
 use std::cell::OnceCell;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -186,7 +186,7 @@ impl Run {
                 .map(|lab| lab.read(|session| saved::scenario_at_moment(session.timeline())));
             return of_session.unwrap_or_else(|| here.clone());
         }
-        let open_us = match faultline_lab::library_scenario(&here.protocol, &here.library_id) {
+        let open_us = match faultline_scenario::library_scenario(&here.protocol, &here.library_id) {
             Ok(original) => original.open_us,
             Err(_) => here.open_us.min(here.steps.first().map(|step| step.at_us)),
         };

@@ -17,9 +17,9 @@ use crate::code;
 use crate::dialog::script_link::UNPLAYABLE;
 use crate::opening::script_player::failed_check_in;
 use crate::state::lab_handle::LabHandle;
+use faultline_analysis::swarm::SwarmSession;
 use faultline_lab::drawing::Still;
-use faultline_lab::script;
-use faultline_lab::swarm::SwarmSession;
+use faultline_scenario::script;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -156,7 +156,7 @@ impl Subject {
 
     /// A script that cannot be played to its end has only a link to its text.
     fn of_unplayable(text: &str) -> Self {
-        let fits = text.len() <= script::BYTES_MAX;
+        let fits = text.len() <= faultline_script::BYTES_MAX;
         let fragment = if fits { script::link(text) } else { String::new() };
         let target = Target::page(fragment, String::new(), ["page-share-unplayable-link"; 2]);
         let mut subject = Self::of_page(words::plain("page-share-title"), target);

@@ -4,14 +4,15 @@ use super::RunPage;
 use super::screen::Screen;
 use crate::actions::handover;
 use crate::actions::user_actions::{LowerView, Panel, UserAction};
-use crate::base::lab::{Command, Input, StoryPhase, TaskState, TaskView};
 use crate::base::words;
 use crate::browser::browser_storage::set_shortcuts_enabled;
 use crate::browser::full_screen::is_full_screen;
 use crate::browser::page_url::ViewOptions;
 use crate::pages::page::Page;
 use crate::widgets::playback_controls::{next_tempo, tempo_name};
-use faultline_lab::playground::change_to_undo;
+use faultline_explain::playground::change_to_undo;
+use faultline_scenario::Input;
+use faultline_session::{Command, StoryPhase, TaskState, TaskView};
 
 impl RunPage {
     pub(super) fn act(&mut self, action: UserAction, view_options: &ViewOptions) {

@@ -5,11 +5,11 @@ use super::screen::{Layout, Screen};
 use crate::actions::allowed::{Allowed, Inspection, Permit, Scope};
 use crate::actions::setting_change::Effect;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, Session, TaskState, TaskView};
 use crate::base::words;
 use crate::browser::page_url::ViewOptions;
 use crate::glossary::unmarked;
-use faultline_lab::moves::{self, Reaction};
+use faultline_session::moves::{self, Reaction};
+use faultline_session::{Command, Session, TaskState, TaskView};
 
 const CRASHES: &str = "crash restart";
 const NETWORK_FAULTS: &str = "cut heal cut-link heal-link drop delay deliver duplicate";

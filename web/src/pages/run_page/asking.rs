@@ -9,12 +9,13 @@ use crate::actions::course_place;
 use crate::actions::scenario_request::{Route, ScenarioRequest};
 use crate::actions::user_actions::{Dialog, UserAction};
 use crate::ask::{self, ask_tab};
-use crate::base::lab::{Command, link};
 use crate::browser::page_url::{self, ViewOptions};
 use crate::opening::link_writing::fragment_of;
 use crate::pages::left_runs;
 use crate::pages::page::Page;
-use faultline_lab::playground::start_scene;
+use faultline_scenario::catalogue::protocol_catalogue::start_scene;
+use faultline_scenario::link;
+use faultline_session::Command;
 use yew::Html;
 
 impl RunPage {

@@ -5,7 +5,7 @@ use crate::actions::setting_change::{Effect, SettingChange};
 use crate::actions::user_actions::{LowerView, OtherRun, UserAction};
 use crate::browser::page_url::{self, ViewOptions};
 use crate::panel::change::{self, change_report};
-use faultline_lab::settings::Setting;
+use faultline_explain::settings::Setting;
 use std::rc::Rc;
 use yew::Html;
 

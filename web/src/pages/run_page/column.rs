@@ -53,7 +53,7 @@ impl RunPage {
             }),
             Some(Panel::Settings) => settings::loaded().map(|chunk| {
                 let epoch = view_version.epoch;
-                let interventions = lab.read(faultline_lab::settings::intervention_count);
+                let interventions = lab.read(faultline_explain::settings::intervention_count);
                 (chunk.view)(SettingsProps { lab, epoch, interventions, selection, send })
             }),
         };

@@ -5,9 +5,9 @@
 use super::RunPage;
 use super::screen::Screen;
 use crate::actions::user_actions::{Dialog, UserAction};
-use crate::base::lab::Command;
 use crate::browser::page_url::ViewOptions;
 use crate::compare::{self, compare_pane};
+use faultline_session::Command;
 use faultline_wasm::host_message::HostRequest;
 use gloo::utils::document;
 use yew::Html;

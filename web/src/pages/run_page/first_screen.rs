@@ -2,7 +2,6 @@
 
 use super::RunPage;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, Tempo, link::library_link};
 use crate::base::words;
 use crate::browser::page_url::ViewOptions;
 use crate::opening::link_writing::link_writer;
@@ -11,8 +10,11 @@ use crate::state::lab_handle::LabHandle;
 use crate::state::tours::{self, LISTINGS, Listing};
 use crate::widgets::header::short_title;
 use crate::widgets::icons::{Icon, icon};
-use faultline_lab::playground::start_scene;
-use faultline_lab::{Span, first_screen_news};
+use faultline_explain::first_screen_news;
+use faultline_kernel::Span;
+use faultline_scenario::catalogue::protocol_catalogue::start_scene;
+use faultline_scenario::link::library_link;
+use faultline_session::{Command, Tempo};
 use std::cell::Cell;
 use yew::prelude::*;
 

@@ -2,7 +2,6 @@
 
 use super::{Msg, RunPage, screen::Screen};
 use crate::base::commands_at_end::commands_at_end;
-use crate::base::lab::{Command, Time};
 use crate::base::words::join_sentences;
 use crate::browser::unsaved_work::{self, Unsaved};
 use crate::opening::link_writing::link_writer;
@@ -10,6 +9,8 @@ use crate::pages::left_runs;
 use crate::pages::open_from_address::RunPageProps;
 use crate::pages::page::Page;
 use crate::widgets::frame_loop::FrameOutcome;
+use faultline_kernel::Time;
+use faultline_session::Command;
 use gloo::render::request_animation_frame;
 use yew::Context;
 

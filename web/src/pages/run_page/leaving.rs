@@ -4,7 +4,6 @@ use super::RunPage;
 use super::screen::Screen;
 use crate::actions::scenario_request::{OpeningStatus, Route, ScenarioRequest, split_at_question};
 use crate::actions::{course_place, handover};
-use crate::base::lab::{Command, Scenario};
 use crate::base::words;
 use crate::browser::history;
 use crate::browser::page_url::{self, ViewOptions};
@@ -16,7 +15,9 @@ use crate::pages::way_back;
 use crate::script_editor::script_editor;
 use crate::state::lab_handle::LabHandle;
 use crate::widgets::header::ColumnTab;
-use faultline_lab::captions::ReaderState;
+use faultline_scenario::Scenario;
+use faultline_session::Command;
+use faultline_session::captions::ReaderState;
 
 impl RunPage {
     /// Shows what a request has loaded, or the very run that the reader had left there.

@@ -5,7 +5,6 @@ use super::{RunPage, first_screen};
 use crate::actions::course_place;
 use crate::actions::scenario_request::{OpeningStatus, ScenarioRequest};
 use crate::actions::user_actions::{Dialog, LowerView, Selection, UserAction};
-use crate::base::lab::{Command, NodeId, Scenario, Tempo};
 use crate::base::words::join_sentences;
 use crate::browser::page_url::ViewOptions;
 use crate::dialog::dialogs;
@@ -19,8 +18,10 @@ use crate::pages::page::{CommonState, Page};
 use crate::script_editor::script_editor;
 use crate::state::lab_handle::OpenRun;
 use crate::tour::tour;
-use faultline_lab::captions::ReaderState::Changed;
-use faultline_lab::describe;
+use faultline_kernel::NodeId;
+use faultline_scenario::Scenario;
+use faultline_session::captions::ReaderState::Changed;
+use faultline_session::{Command, Tempo, describe};
 use faultline_wasm::host_message::{HostRequest, MessageToHost};
 
 impl Page for RunPage {

@@ -9,7 +9,7 @@ use crate::dialog::run_overlays::OverlayProps;
 use crate::opening::banners::{loading_banner, not_loaded_banner, opening_banner};
 use crate::pages::page::Page;
 use crate::widgets::shared_widgets::banner;
-use faultline_lab::describe;
+use faultline_session::describe;
 use yew::prelude::*;
 
 /// What the user sees while a part of the program is not loaded yet.

@@ -2,11 +2,11 @@
 
 use super::{Msg, RunPage, screen::Screen};
 use crate::actions::allowed::Offer;
-use crate::base::lab::NodeId;
 use crate::concepts;
 use crate::pages::left_runs;
 use crate::playground::{self, Extent, PlaygroundChunk};
 use crate::state::lab_handle::opened_runs;
+use faultline_kernel::NodeId;
 use faultline_wasm::view_options::ViewOptions;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;

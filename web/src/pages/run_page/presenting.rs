@@ -6,7 +6,6 @@ use crate::actions::course_place;
 use crate::actions::focus_keeper::OPEN_QUESTION;
 use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, TaskState};
 use crate::base::words;
 use crate::browser::full_screen::{is_full_screen, toggle_full_screen};
 use crate::browser::page_url::ViewOptions;
@@ -14,7 +13,8 @@ use crate::browser::tab_title;
 use crate::figure;
 use crate::pages::page::Page;
 use crate::pages::page_turn::scroll_text;
-use faultline_lab::captions::ReaderState;
+use faultline_session::captions::ReaderState;
+use faultline_session::{Command, TaskState};
 use yew::Html;
 
 impl RunPage {

@@ -2,11 +2,11 @@
 
 use super::RunPage;
 use crate::actions::user_actions::{Selection, UserAction};
-use crate::base::lab::{Command, NodeId};
 use crate::browser::full_screen::{is_full_screen, toggle_full_screen};
 use crate::browser::page_url::ViewOptions;
 use crate::pages::page_turn::pass_to_host;
-use faultline_lab::describe;
+use faultline_kernel::NodeId;
+use faultline_session::{Command, describe};
 
 impl RunPage {
     /// The subject of the open menu, or else what a panel is showing.

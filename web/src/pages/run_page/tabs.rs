@@ -5,7 +5,6 @@ use super::screen::Screen;
 use crate::actions::course_place;
 use crate::actions::scenario_request::{OpeningStatus, Route, ScenarioRequest};
 use crate::actions::user_actions::{Dialog, UserAction};
-use crate::base::lab::Command;
 use crate::base::words;
 use crate::browser::page_url::ViewOptions;
 use crate::opening::link_writing::link_writer;
@@ -14,9 +13,10 @@ use crate::pages::page::Page;
 use crate::playground::{self, Extent};
 use crate::state::tours::LISTINGS;
 use crate::widgets::header::ColumnTab;
-use faultline_lab::captions::ReaderState;
-use faultline_lab::listings::FEATURED;
-use faultline_lab::playground::start_scene;
+use faultline_scenario::catalogue::protocol_catalogue::start_scene;
+use faultline_scenario::listings::FEATURED;
+use faultline_session::Command;
+use faultline_session::captions::ReaderState;
 use wasm_bindgen_futures::spawn_local;
 
 impl RunPage {

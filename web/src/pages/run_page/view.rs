@@ -15,8 +15,8 @@ use crate::state::tours;
 use crate::widgets::header::Header;
 use crate::widgets::playback_controls::PlaybackControls;
 use crate::widgets::shared_widgets::start_button;
-use faultline_lab::captions::{self, ReaderState};
-use faultline_lab::describe;
+use faultline_session::captions::{self, ReaderState};
+use faultline_session::describe;
 use std::mem::take;
 use yew::prelude::*;
 

@@ -2,9 +2,8 @@
 
 use super::RunPage;
 use crate::actions::user_actions::Selection;
-use crate::base::lab::Command;
 use crate::why::{Props, Question, why_panel};
-use faultline_lab::describe;
+use faultline_session::{Command, describe};
 use yew::prelude::*;
 
 impl RunPage {

@@ -2,11 +2,11 @@
 //! new one is compared once it has come as far as the old one.
 
 use super::SwarmPage;
-use crate::base::lab::Time;
 use crate::panel::change::{making, report::Report};
-use faultline_lab::before_and_after::{Differences, Values};
-use faultline_lab::settings::SettingRow;
-use faultline_lab::swarm::{SwarmSession, played_until, values_until};
+use faultline_analysis::before_and_after::{Differences, Values};
+use faultline_analysis::swarm::{SwarmSession, played_until, values_until};
+use faultline_explain::settings::SettingRow;
+use faultline_kernel::Time;
 use std::cell::OnceCell;
 use yew::prelude::*;
 

@@ -4,8 +4,9 @@ use super::view::role_classes;
 use crate::base::words;
 use crate::diagram::geometry::Rect;
 use crate::diagram::painter::lower_views::{paint_shapes, paint_with};
-use faultline_lab::lower_views::{Id, SLICES_MIN, ViewMark, swarm_chart};
-use faultline_lab::swarm::SwarmSession;
+use faultline_analysis::swarm::SwarmSession;
+use faultline_lab::lower_views::{SLICES_MIN, swarm_chart};
+use faultline_picture::lower_views::{Id, ViewMark};
 use yew::prelude::*;
 
 /// The drawing in its own units. The style sheet stretches it.

@@ -4,7 +4,6 @@ use super::slider::Slider;
 use super::{Msg, SwarmPage};
 use crate::actions::course_place::offers_solver;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, Input, link};
 use crate::base::words;
 use crate::browser::page_url::ViewOptions;
 use crate::pages::left_runs;
@@ -15,8 +14,10 @@ use crate::playground::journal::move_focus;
 use crate::playground::origin;
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::shared_widgets::open_playground;
-use faultline_lab::playground::{ControlRow, knob_controls, size_control, with_size};
-use faultline_lab::swarm::SwarmJournalLine;
+use faultline_analysis::swarm::SwarmJournalLine;
+use faultline_explain::playground::{ControlRow, knob_controls, size_control, with_size};
+use faultline_scenario::{Input, link};
+use faultline_session::Command;
 use yew::prelude::*;
 
 impl SwarmPage {

@@ -5,8 +5,9 @@ use super::view::role_classes;
 use crate::actions::user_actions::Panel;
 use crate::base::words;
 use crate::panel::setting_field::SettingField;
-use faultline_lab::settings::SettingRow;
-use faultline_lab::swarm::{RoleCount, group_digits};
+use faultline_analysis::swarm::RoleCount;
+use faultline_explain::settings::SettingRow;
+use faultline_scenario::base::typography::group_digits;
 use yew::prelude::*;
 
 impl SwarmPage {

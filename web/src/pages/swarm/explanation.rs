@@ -3,7 +3,7 @@
 use super::SwarmPage;
 use crate::playground::last_change::{self, RunState, ToldChange, use_until_read};
 use crate::state::lab_handle::opened_runs;
-use faultline_lab::playground::explain_swarm_change;
+use faultline_explain::playground::explain_swarm_change;
 use yew::prelude::*;
 
 impl SwarmPage {

@@ -1,10 +1,11 @@
 //! The figure of a swarm, and its dialog *Share*.
 
 use super::SwarmPage;
-use crate::base::lab::{StoryPhase, link};
 use crate::dialog::share::{Share, Subject};
 use crate::figure::footer::{self, Parts};
-use faultline_lab::playground::ControlRow;
+use faultline_explain::playground::ControlRow;
+use faultline_scenario::link;
+use faultline_session::StoryPhase;
 use yew::prelude::*;
 
 impl SwarmPage {

@@ -3,13 +3,15 @@
 use super::SwarmPage;
 use crate::actions::course_place;
 use crate::actions::scenario_request::{OpeningStatus, ScenarioRequest};
-use crate::base::lab::{Command, Tempo, Time, link};
 use crate::base::words::join_sentences;
 use crate::browser::page_url::ViewOptions;
 use crate::opening::host_page::requested_scenario;
 use crate::opening::scenario_loading::{read_request, unknown_part};
 use crate::pages::open_from_address::leave_page;
 use crate::pages::page::Page;
+use faultline_kernel::Time;
+use faultline_scenario::link;
+use faultline_session::{Command, Tempo};
 use faultline_wasm::host_message::{HostRequest, MessageToHost, State};
 use faultline_wasm::host_message_handler;
 

@@ -6,16 +6,16 @@ use crate::actions::scenario_request::OpeningStatus;
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::{Dialog, UserAction};
 use crate::actions::{course_place, handover};
-use crate::base::lab::{Command, Scenario, link};
 use crate::base::words;
 use crate::browser::page_url::ViewOptions;
 use crate::opening::local_files;
 use crate::opening::warnings::cannot_open;
 use crate::pages::page::{CommonState, Page};
 use crate::state::playable::Playable;
-use faultline_lab::difference_to_saved_run;
-use faultline_lab::playground::start_scene;
-use faultline_lab::settings::SettingRow;
+use faultline_explain::settings::SettingRow;
+use faultline_scenario::catalogue::protocol_catalogue::start_scene;
+use faultline_scenario::{Scenario, link};
+use faultline_session::{Command, difference_to_saved_run};
 use faultline_wasm::host_message::{HostRequest, MessageToHost};
 
 impl Page for SwarmPage {

@@ -1,7 +1,7 @@
 //! Draws one cell for each node on a canvas, in the colour of its role. A million elements in
 //! `html!` would be far too slow.
 
-use faultline_lab::swarm::{SwarmSession, SwarmSide};
+use faultline_analysis::swarm::{SwarmSession, SwarmSide};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::{Clamped, JsCast};

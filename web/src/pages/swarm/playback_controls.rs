@@ -3,7 +3,6 @@
 use super::{SPEEDS, SwarmPage, chart};
 use crate::actions::handover;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, Time};
 use crate::base::words::{self, TextArgument};
 use crate::browser::full_screen::is_full_screen;
 use crate::figure::presenter::Speed;
@@ -12,6 +11,8 @@ use crate::widgets::icons::Icon;
 use crate::widgets::playback_controls::{
     BarParts, jump_button, play_button, playback_bar, round_button, selected_index, undo_and_redo,
 };
+use faultline_kernel::Time;
+use faultline_session::Command;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

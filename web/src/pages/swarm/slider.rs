@@ -3,9 +3,9 @@
 use crate::panel::side_effects::value_text;
 use crate::playground::controls::{KEY_REST_MS, restore_focus};
 use crate::playground::last_change;
-use faultline_lab::playground::ControlRow;
-use faultline_lab::settings::SettingUnit;
-use faultline_lab::swarm::group_digits;
+use faultline_explain::playground::ControlRow;
+use faultline_explain::settings::SettingUnit;
+use faultline_scenario::base::typography::group_digits;
 use gloo::timers::callback::Timeout;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

@@ -4,7 +4,6 @@ use super::SwarmPage;
 use crate::actions::course_place;
 use crate::actions::scenario_request::{Route, ScenarioRequest};
 use crate::actions::user_actions::{Dialog, UserAction};
-use crate::base::lab::Scenario;
 use crate::base::words;
 use crate::browser::page_url::ViewOptions;
 use crate::pages::left_runs::{self, LeftRun};
@@ -12,6 +11,7 @@ use crate::pages::open_from_address::RESUMED;
 use crate::pages::page::Page;
 use crate::pages::way_back;
 use crate::widgets::shared_widgets::open_playground;
+use faultline_scenario::Scenario;
 
 impl SwarmPage {
     /// Shows what a request has loaded, and keeps the way back to the swarm.

@@ -2,8 +2,6 @@
 
 use super::{Msg, SwarmPage, chart};
 use crate::actions::user_actions::{Dialog, UserAction};
-use crate::base::lab::RoleShape;
-use crate::base::lab::{Command, Input};
 use crate::base::words;
 use crate::browser::live_region::{Announcement, LiveRegion};
 use crate::browser::page_url::{ShownControls, ViewOptions};
@@ -19,7 +17,11 @@ use crate::widgets::column_panel::ColumnPanel;
 use crate::widgets::header::{ColumnTab, Header};
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::shared_widgets::{banner, start_button};
-use faultline_lab::swarm::{RoleCount, SwarmSide, group_digits};
+use faultline_analysis::swarm::{RoleCount, SwarmSide};
+use faultline_kernel::RoleShape;
+use faultline_scenario::Input;
+use faultline_scenario::base::typography::group_digits;
+use faultline_session::Command;
 use yew::prelude::*;
 
 /// The keyboard shortcuts of this page, with the ids of their descriptions.

@@ -2,18 +2,18 @@
 
 use crate::actions::setting_change::{Effect, SettingChange};
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Input, Scenario, Session};
 use crate::base::words;
 use crate::panel::settings::add_styles_and_texts;
 use crate::panel::side_effects::{self, value_text};
 use crate::state::lab_handle::LabHandle;
-use faultline_lab::Error;
-use faultline_lab::before_and_after::shown_run;
-use faultline_lab::cards::may_predict;
-use faultline_lab::playground::{self, open_at_last_action, replayed_at_node};
-use faultline_lab::settings::{
+use faultline_analysis::before_and_after::shown_run;
+use faultline_explain::cards::may_predict;
+use faultline_explain::playground::{self, open_at_last_action, replayed_at_node};
+use faultline_explain::settings::{
     self, Setting, SettingChoice, SettingRow, SettingScope, SettingUnit,
 };
+use faultline_scenario::{Error, Input, Scenario};
+use faultline_session::Session;
 use std::rc::Rc;
 
 /// [`replay_with`] for any setting of the run, or else the action that says why it is refused.

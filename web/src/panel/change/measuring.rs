@@ -6,10 +6,10 @@ use crate::actions::setting_change::{Effect, SettingChange};
 use crate::actions::user_actions::UserAction;
 use crate::browser::clock::now_ms;
 use crate::state::lab_handle::LabHandle;
-use faultline_lab::Error;
-use faultline_lab::before_and_after::{
+use faultline_analysis::before_and_after::{
     BeforeAndAfter, Differences, shown_run, telling_end, without_inputs,
 };
+use faultline_scenario::Error;
 use gloo::timers::callback::Timeout;
 use std::rc::Rc;
 use yew::prelude::*;

@@ -7,7 +7,7 @@ pub(crate) mod report;
 use crate::actions::user_actions::UserAction;
 use crate::browser::chunk::chunk;
 use crate::state::lab_handle::LabHandle;
-use faultline_lab::settings::Setting;
+use faultline_explain::settings::Setting;
 use yew::prelude::*;
 
 /// The functions of the chunk.

@@ -1,12 +1,12 @@
 //! The box that says what a change of settings has changed.
 
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::Command;
 use crate::base::words;
 use crate::browser::mount_page;
 use crate::widgets::icons::{Icon, icon};
-use faultline_lab::Span;
-use faultline_lab::before_and_after::Differences;
+use faultline_analysis::before_and_after::Differences;
+use faultline_kernel::Span;
+use faultline_session::Command;
 use std::sync::Once;
 use yew::prelude::*;
 

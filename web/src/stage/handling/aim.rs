@@ -4,7 +4,6 @@
 use super::gestures::{Hit, Press};
 use super::{Handling, HandlingProps, clicks, closest, lit_names};
 use crate::actions::user_actions::{Selection, UserAction};
-use crate::base::lab::{MessageId, MessageState, NodeId, Session};
 use crate::base::words;
 use crate::browser::clock::now_ms;
 use crate::browser::page_url;
@@ -12,8 +11,10 @@ use crate::diagram::geometry::{Point, distance_to_rect};
 use crate::diagram::hit_test::{distance, mark_at};
 use crate::diagram::svg_element::toggle;
 use crate::stage::Props;
-use faultline_lab::describe;
-use faultline_lab::picture::{Shape, Subject};
+use faultline_kernel::NodeId;
+use faultline_picture::{MessageState, Shape, Subject};
+use faultline_session::{Session, describe};
+use faultline_sim::MessageId;
 use web_sys::PointerEvent;
 
 /// The kinds of input that act on a message.

@@ -1,7 +1,8 @@
 //! The values on a card that the reader can type over.
 
 use crate::base::words;
-use faultline_lab::link_form::{self, LATENCY_MS_MAX, SpanRange};
+use faultline_explain::link_form::{self, LATENCY_MS_MAX};
+use faultline_kernel::SpanRange;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

@@ -9,7 +9,7 @@ use crate::diagram::hit_test::{bounds, extent, shapes_of, way};
 use crate::diagram::painter::Painter;
 use crate::diagram::pointer_place::element_place;
 use crate::diagram::svg_element::{fill_in, set};
-use faultline_lab::picture::Subject;
+use faultline_picture::Subject;
 use web_sys::{Element, HtmlElement};
 
 /// The list of *More* may cover the subject rather than be lower than this, in pixels.

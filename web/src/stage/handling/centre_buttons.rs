@@ -6,7 +6,7 @@ use crate::actions::user_actions::{Selection, UserAction};
 use crate::diagram::geometry::Rect;
 use crate::diagram::hit_test::centre_areas;
 use crate::diagram::svg_element::fill_in;
-use faultline_lab::data_centres;
+use faultline_explain::data_centres;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 

@@ -6,12 +6,15 @@ use super::sides;
 use crate::actions::allowed::Offer;
 use crate::actions::setting_change::SettingChange;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Condition, Input, NodeId};
 use crate::base::words;
 use crate::diagram::geometry::Rect;
 use crate::diagram::hit_test::centre_areas;
 use crate::stage::Props;
-use faultline_lab::data_centres::{self, DataCentre};
+use faultline_explain::data_centres;
+use faultline_kernel::NodeId;
+use faultline_picture::Site as DataCentre;
+use faultline_scenario::Input;
+use faultline_sim::Condition;
 use yew::prelude::*;
 
 /// `None` if there is no data centre with this number at this moment.

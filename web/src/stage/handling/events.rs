@@ -1,10 +1,10 @@
 //! Listens to the browser's events, and hands each to the part that deals with it.
 
 use super::{Handling, HandlingProps, Msg, clicks, closest, lit_names, menu};
-use crate::base::lab::NodeId;
 use crate::browser::clock::now_ms;
 use crate::diagram::highlights::Highlights;
 use crate::diagram::svg_element::toggle;
+use faultline_kernel::NodeId;
 use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
 use wasm_bindgen::JsCast;
 use web_sys::EventTarget;

@@ -4,14 +4,14 @@
 use super::{Handling, HandlingProps, centre_card, closest, lit_names, sides, strokes};
 use crate::actions::allowed::Inspection;
 use crate::actions::user_actions::{Selection, Tool, UserAction};
-use crate::base::lab::{NodeId, Time};
 use crate::base::words;
 use crate::diagram::geometry::{Point, Rect, distance_to_rect};
 use crate::diagram::hit_test::{centre_areas, extent, mark_at};
 use crate::diagram::pointer_place::pointer_place;
 use crate::diagram::stroke_effect::{CLICK_MAX_PX, TAP_MAX_PX};
 use crate::diagram::svg_element::toggle;
-use faultline_lab::picture::Subject;
+use faultline_kernel::{NodeId, Time};
+use faultline_picture::Subject;
 use web_sys::PointerEvent;
 
 /// How far from a mark a mouse and a finger still hit it, in pixels of the screen.

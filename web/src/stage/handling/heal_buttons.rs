@@ -2,12 +2,13 @@
 
 use super::strokes::describe_side;
 use super::{HandlingProps, sides};
-use crate::base::lab::{Input, NodeId};
 use crate::base::words;
 use crate::diagram::geometry::{Point, distance_to_rect};
 use crate::diagram::svg_element::move_html;
 use crate::stage::tools;
-use faultline_lab::picture::partition;
+use faultline_kernel::NodeId;
+use faultline_picture::partition;
+use faultline_scenario::Input;
 use yew::prelude::*;
 
 /// The buttons that are in sight.
@@ -57,7 +58,7 @@ impl HealButtons {
     pub(super) fn view(&self, props: &HandlingProps) -> Html {
         let stage = &props.stage;
         let sides = stage.lab.with_painter(|painter| sides::drawn(painter)).unwrap_or_default();
-        let is_awaited = stage.lab.read(faultline_lab::moves::gestures).contains(&Input::Heal);
+        let is_awaited = stage.lab.read(faultline_session::moves::gestures).contains(&Input::Heal);
         let class = if is_awaited { "heal-here invited" } else { "heal-here" };
         let button = |button: &Button| {
             let (lab, between) = (stage.lab.clone(), button.between);

@@ -3,10 +3,10 @@
 use super::{Handling, HandlingProps, aim, sides, strokes};
 use crate::actions::allowed::Inspection;
 use crate::actions::user_actions::{Dialog, Tool, UserAction};
-use crate::base::lab::NodeId;
 use crate::base::words;
 use crate::stage::{Props, tools};
 use crate::widgets::icons::{Icon, icon};
+use faultline_kernel::NodeId;
 use yew::prelude::*;
 
 /// What the keys do while a node has the focus, unless Enter would be refused.

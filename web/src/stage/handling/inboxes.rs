@@ -2,13 +2,15 @@
 //! and the messages that wait for it.
 
 use crate::actions::user_actions::{Selection, UserAction};
-use crate::base::lab::{Command, Input, MessageId, NodeId, Session, StoryPhase};
 use crate::base::node_names::NodeNames;
 use crate::base::words;
 use crate::state::lab_handle::{LabHandle, ViewVersion};
 use crate::widgets::icons::{Icon, icon};
-use faultline_lab::captions;
-use faultline_lab::playground::{self, Inbox};
+use faultline_explain::playground::{self, Inbox};
+use faultline_kernel::NodeId;
+use faultline_scenario::Input;
+use faultline_session::{Command, Session, StoryPhase, captions};
+use faultline_sim::MessageId;
 use web_sys::Element;
 use yew::prelude::*;
 

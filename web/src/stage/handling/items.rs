@@ -3,12 +3,14 @@
 use super::offers;
 use crate::actions::allowed::{Inspection, Offer};
 use crate::actions::user_actions::{Dialog, Panel, Selection, UserAction};
-use crate::base::lab::{Input, NodeId};
 use crate::base::words;
 use crate::stage::Props;
 use crate::widgets::icons::Icon;
-use faultline_lab::playground::KnobOffer;
-use faultline_lab::{damage_form, describe};
+use faultline_explain::damage_form;
+use faultline_explain::playground::KnobOffer;
+use faultline_kernel::NodeId;
+use faultline_scenario::Input;
+use faultline_session::describe;
 
 /// How many actions come before *More*.
 const ACTIONS_MAX: usize = 3;

@@ -5,12 +5,15 @@ use super::offers::Offers;
 use crate::actions::allowed::Offer;
 use crate::actions::setting_change::SettingChange;
 use crate::actions::user_actions::{Selection, UserAction};
-use crate::base::lab::{Input, NodeId, RECORDING};
 use crate::base::words;
 use crate::diagram::link_state::is_linked;
 use crate::stage::Props;
-use faultline_lab::describe;
-use faultline_lab::link_form::{self, MessageScope, Override};
+use faultline_explain::link_form;
+use faultline_guests::recording;
+use faultline_kernel::NodeId;
+use faultline_scenario::Input;
+use faultline_session::describe;
+use faultline_sim::{MessageScope, Override};
 use yew::prelude::*;
 
 /// A node with more links than these lists them only in *Details*.
@@ -18,7 +21,7 @@ const LISTED_LINKS_MAX: usize = 8;
 
 /// Adds the latency and the loss to what a link offers. A trace has no such settings.
 pub(super) fn with_settings(stage: &Props, [a, b]: [NodeId; 2], mut offers: Offers) -> Offers {
-    if stage.lab.read(|session| session.timeline().protocol() == RECORDING) {
+    if stage.lab.read(|session| session.timeline().protocol() == recording::PROTOCOL) {
         return offers;
     }
     let in_force = |from, to| stage.lab.read(|session| link_form::in_force(session, from, to));

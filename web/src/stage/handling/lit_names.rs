@@ -1,8 +1,8 @@
 //! A node and its names in the texts light each other. Both have its id in `data-node`.
 
 use super::closest;
-use crate::base::lab::NodeId;
 use crate::diagram::svg_element::toggle;
+use faultline_kernel::NodeId;
 use web_sys::Event;
 
 /// The node on whose button or name an event happens.

@@ -1,12 +1,14 @@
 //! What the marks on the stage mean. The same texts stand beside the pointer and in the help.
 
-use crate::base::lab::{Condition, MessageState, Scene, SceneMessage, SceneNode, Session};
 use crate::base::node_names::NodeNames;
 use crate::base::words::{self, TextArgument, say};
 use crate::diagram::geometry::{Point, Rect, distance_to_rect};
 use crate::diagram::link_state::{LinkState, link_state};
-use faultline_lab::describe;
-use faultline_lab::picture::{CardPart, Mark, Shape, Subject};
+use faultline_picture::{
+    CardPart, Mark, MessageState, Scene, SceneMessage, SceneNode, Shape, Subject,
+};
+use faultline_session::{Session, describe};
+use faultline_sim::Condition;
 
 /// What something is called, and what it means.
 type Meaning = [String; 2];

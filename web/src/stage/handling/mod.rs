@@ -37,7 +37,6 @@ mod view_menu;
 mod zoom;
 
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::NodeId;
 use crate::base::words;
 use crate::browser::chunk::chunk;
 use crate::browser::mount_page;
@@ -46,6 +45,7 @@ use crate::diagram::highlights::Highlights;
 use crate::diagram::stroke_effect::StrokeEffect;
 use crate::diagram::svg_element::toggle;
 use crate::diagram::viewport::Viewport;
+use faultline_kernel::NodeId;
 use gestures::Press;
 use gloo::events::EventListener;
 

@@ -3,14 +3,16 @@
 use super::{centre_card, link_card, sides};
 use crate::actions::allowed::Offer;
 use crate::actions::user_actions::Selection;
-use crate::base::lab::{Action, Input, MessageId, NodeId};
 use crate::base::words;
 use crate::diagram::link_state::{LinkState, link_state};
 use crate::stage::Props;
 use crate::state::lab_handle::LabHandle;
-use faultline_lab::moves::message_title;
-use faultline_lab::open_task::narrow_actions;
-use faultline_lab::{ClientId, describe};
+use faultline_kernel::NodeId;
+use faultline_scenario::{Action, Input};
+use faultline_session::describe;
+use faultline_session::moves::message_title;
+use faultline_session::open_task::narrow_actions;
+use faultline_sim::{ClientId, MessageId};
 
 /// This delay outlasts most exchanges.
 const LONG_DELAY_US: u64 = 1_000_000;

@@ -1,11 +1,10 @@
 //! The picture as text for screen readers: what the nodes hold, the clients, and the figure.
 
-use crate::base::lab::{RequestRow, RequestState, Session};
 use crate::base::words;
 use crate::browser::run_chunks::loaded_figures;
 use crate::state::lab_handle::{LabHandle, ViewVersion};
-use faultline_lab::picture::{CardPart, Mark, Point, Shape, Subject};
-use faultline_lab::{DisplayState, describe};
+use faultline_picture::{CardPart, Mark, Point, RequestState, Shape, Subject};
+use faultline_session::{DisplayState, RequestRow, Session, describe};
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 

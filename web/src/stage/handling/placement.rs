@@ -2,7 +2,7 @@
 
 use crate::diagram::geometry::{Point, Rect};
 use crate::diagram::painter::Painter;
-use faultline_lab::picture::{Shape, Subject};
+use faultline_picture::{Shape, Subject};
 use web_sys::HtmlElement;
 
 /// The gap to the edge of the stage, in pixels.

@@ -4,7 +4,6 @@ use super::gestures::{Drag, Press};
 use super::strokes::{id, ids};
 use super::{Handling, HandlingProps, sides};
 use crate::actions::user_actions::Selection;
-use crate::base::lab::NodeId;
 use crate::diagram::geometry::{Point, Rect, distance_to_line};
 use crate::diagram::highlights::{line, ring};
 use crate::diagram::hit_test::{drawn_ways, extent, shapes_of, straight_way, way};
@@ -13,8 +12,9 @@ use crate::diagram::painter::Painter;
 use crate::diagram::stroke_effect::StrokeEffect;
 use crate::diagram::svg_element::Description;
 use crate::stage::Props;
-use faultline_lab::describe;
-use faultline_lab::picture::{Shape, Subject, partition};
+use faultline_kernel::NodeId;
+use faultline_picture::{Shape, Subject, partition};
+use faultline_session::describe;
 
 /// With more nodes than these, a selected node offers its links only in the inspector.
 const OFFERED_NODES_MAX: usize = 40;
@@ -27,9 +27,9 @@ impl Handling {
             let (picture, outlines) = (&painter.picture, &painter.outlines);
             let offered = offered_links(&props.stage, painter).into_iter();
             let mut wanted: Vec<_> = offered.map(|(_, way)| line("offered-link", &way)).collect();
-            let gestures = props.stage.lab.read(faultline_lab::moves::gestures);
+            let gestures = props.stage.lab.read(faultline_session::moves::gestures);
             let awaited = gestures.iter().map(|gesture| ("awaited", Selection::of(gesture)));
-            let made = props.stage.lab.read(faultline_lab::moves::gestures_made);
+            let made = props.stage.lab.read(faultline_session::moves::gestures_made);
             let made = made.iter().map(|gesture| ("made", Selection::of(gesture)));
             let own = [("selected", props.stage.selection), ("lit", self.aim.subject)];
             for (class, subject) in awaited.chain(made).chain(own) {

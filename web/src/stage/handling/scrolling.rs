@@ -3,8 +3,9 @@
 
 use super::HandlingProps;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, Time};
-use faultline_lab::picture::SEQUENCE_VIEW;
+use faultline_kernel::Time;
+use faultline_picture::sequence::VIEW as SEQUENCE_VIEW;
+use faultline_session::Command;
 
 /// A drag across the whole stage passes about this many events, or all of a shorter run.
 const EVENTS_PER_WIDTH: u32 = 400;

@@ -10,8 +10,8 @@ use crate::browser::run_chunks::load_protocol;
 use crate::stage::Props;
 use crate::stage::facts::card_facts;
 use crate::state::lab_handle::ViewVersion;
-use faultline_lab::cards::{Card, Field, Verdict};
-use faultline_lab::playground::KnobOffer;
+use faultline_explain::cards::{Card, Field, Verdict};
+use faultline_explain::playground::KnobOffer;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 

@@ -2,15 +2,16 @@
 
 use crate::actions::allowed::Offer;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Command, Input, NodeId};
 use crate::base::words;
 use crate::diagram::geometry::Point;
 use crate::diagram::painter::Painter;
 use crate::stage::Props;
 use crate::state::lab_handle::LabHandle;
-use faultline_lab::describe;
-use faultline_lab::moves::end_partition;
-use faultline_lab::picture::partition;
+use faultline_kernel::NodeId;
+use faultline_picture::partition;
+use faultline_scenario::Input;
+use faultline_session::moves::end_partition;
+use faultline_session::{Command, describe};
 
 /// How many other sides a node's actions offer.
 const OFFERED_SIDES_MAX: usize = 4;

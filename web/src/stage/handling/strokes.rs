@@ -2,7 +2,6 @@
 
 use super::sides;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Input, NodeId};
 use crate::base::node_names::NodeNames;
 use crate::base::words;
 use crate::diagram::geometry::Point;
@@ -11,7 +10,9 @@ use crate::diagram::link_state::{LinkState, is_linked, link_states};
 use crate::diagram::stroke_effect::{self, StrokeEffect};
 use crate::stage::Props;
 use crate::state::lab_handle::LabHandle;
-use faultline_lab::describe;
+use faultline_kernel::NodeId;
+use faultline_scenario::Input;
+use faultline_session::describe;
 
 /// The kinds of input that a stroke makes.
 pub(super) const KINDS: [&str; 2] = ["cut", "cut-link"];

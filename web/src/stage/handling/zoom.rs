@@ -3,11 +3,12 @@
 
 use super::{Handling, HandlingProps, Msg, view_menu};
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{NodeId, Session};
 use crate::base::words;
 use crate::diagram::geometry::{Point, Rect};
 use crate::diagram::pointer_place::pointer_place;
 use crate::diagram::viewport::ZOOM_MAX;
+use faultline_kernel::NodeId;
+use faultline_session::Session;
 use web_sys::WheelEvent;
 use yew::prelude::*;
 

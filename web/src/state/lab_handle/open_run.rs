@@ -1,7 +1,7 @@
 //! A session together with what only the page displays of it.
 
-use crate::base::lab::{NodeId, Session};
-use faultline_lab::DisplayState;
+use faultline_kernel::NodeId;
+use faultline_session::{DisplayState, Session};
 
 /// A run that the page shows, or keeps for later. What is displayed of it stays with it.
 pub(crate) struct OpenRun {

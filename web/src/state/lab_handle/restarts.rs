@@ -2,9 +2,9 @@
 
 use super::{LabHandle, OpenRun};
 use crate::actions::setting_change::SettingChange;
-use crate::base::lab::Command;
-use faultline_lab::cards::may_predict;
-use faultline_lab::settings;
+use faultline_explain::cards::may_predict;
+use faultline_explain::settings;
+use faultline_session::Command;
 use std::rc::Rc;
 
 /// How many changes can be undone. Each keeps a whole run in memory.

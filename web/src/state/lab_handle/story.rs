@@ -1,11 +1,11 @@
 //! The story that is read beside the run.
 
 use super::LabHandle;
-use crate::base::lab::{Input, StoryPhase, StoryView};
 use crate::state::playable::Playable;
-use faultline_lab::captions::{self, ReaderState, Telling};
-use faultline_lab::moves::{self, Reaction};
-use faultline_lab::{Error, open_task};
+use faultline_scenario::{Error, Input};
+use faultline_session::captions::{self, ReaderState, Telling};
+use faultline_session::moves::{self, Reaction};
+use faultline_session::{StoryPhase, StoryView, open_task};
 
 impl LabHandle {
     /// What the reader sees of the run's story, or of the one it had before its settings changed.
@@ -30,7 +30,7 @@ impl LabHandle {
     }
 
     /// See `Session::take_story`.
-    pub(crate) fn take_story(&self, scenario: &faultline_lab::Scenario) -> bool {
+    pub(crate) fn take_story(&self, scenario: &faultline_scenario::Scenario) -> bool {
         self.session_mut().take_story(scenario)
     }
 

@@ -2,11 +2,10 @@
 //! a screen reader reads them in order.
 
 use super::Props;
-use crate::base::lab::Time;
 use crate::base::words;
-use faultline_lab::TimeScale;
-use faultline_lab::code::Evidence;
-use faultline_lab::code::evidence::{Call, Edge, LogEntry, Status};
+use faultline_foreign::evidence::{Call, Edge, LogEntry, Status};
+use faultline_foreign::{Evidence, TimeScale};
+use faultline_kernel::Time;
 use yew::prelude::*;
 
 pub(super) fn view(props: &Props) -> Html {

@@ -3,7 +3,7 @@
 use super::{CANVAS, MAILED, MOODLE, SPREADSHEET, homework, receipt, solved, with_roster};
 use crate::library::courses::{STORY, answered, story_from};
 use crate::library::receipts::{course_of, progress_of};
-use faultline_lab::course::Gradebook;
+use faultline_teaching::course::Gradebook;
 
 /// Ann's receipt in each of these files.
 fn with_copies(files: &[&str]) -> Gradebook {

@@ -1,8 +1,8 @@
 //! The scores for a platform are scaled to the maximum that its roster states.
 
 use super::{homework, receipt, with_roster};
-use faultline_lab::Error;
-use faultline_lab::course::{Gradebook, Progress, StudentId};
+use faultline_scenario::Error;
+use faultline_teaching::course::{Gradebook, Progress, StudentId};
 
 const WORKSHEET: &str = "Identifier,Full name,ID number,Grade,Maximum Grade";
 const CANVAS: &str = "Student,ID,SIS User ID,SIS Login ID,Section";

@@ -4,7 +4,7 @@ use super::{
     CANVAS, CANVAS_GRADEBOOK, EVE_IS_CAUGHT, MAILED, MOODLE, MOODLE_PARTICIPANTS, RENAMED_COPY,
     Receipts, SPREADSHEET, UNCHANGED_COPY, graded, homework, outcome, receipt, solved, with_roster,
 };
-use faultline_lab::course::{Gradebook, is_submitted_file};
+use faultline_teaching::course::{Gradebook, is_submitted_file};
 
 const HONEST: Receipts = [("Ann", "701"), ("Bob", "702"), ("Eve", "703")];
 const BLACKBOARD: &str = "Week 5_LOGIN_attempt_2026-12-01-09-00-00_r.txt";

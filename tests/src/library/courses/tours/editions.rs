@@ -2,8 +2,8 @@
 
 use super::{CHOICE, RECAP, SLIDER, WRITES, course_of, edition, finished, sample};
 use crate::library::receipts::{grade, receipt};
-use faultline_lab::course::Progress;
-use faultline_lab::tour::Tour;
+use faultline_teaching::course::Progress;
+use faultline_teaching::tour::Tour;
 use std::sync::LazyLock;
 
 static DONE: LazyLock<Progress> = LazyLock::new(|| {

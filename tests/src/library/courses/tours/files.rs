@@ -1,7 +1,7 @@
 //! How files and links name a tour.
 
 use crate::library::courses::read;
-use faultline_lab::course::Item;
+use faultline_teaching::course::Item;
 
 #[test]
 fn a_tour_and_a_chapter_go_through_files_and_links() {

@@ -7,10 +7,11 @@ mod work;
 
 use crate::support::random_commands::settle;
 use crate::support::reading::{at_step, intervene, watch};
-use faultline_lab::course::{Course, Item, Progress, StoryResult};
-use faultline_lab::results::story_result;
-use faultline_lab::tour::Tour;
-use faultline_lab::{Command, Session, script};
+use faultline_scenario::script;
+use faultline_session::results::story_result;
+use faultline_session::{Command, Session};
+use faultline_teaching::course::{Course, Item, Progress, StoryResult};
+use faultline_teaching::tour::Tour;
 
 const WRITES: &str = "raft A B C
 title Writes

@@ -3,8 +3,8 @@
 use super::{finished, finished_in};
 use crate::library::courses::read;
 use crate::library::receipts::{grade, receipt};
-use faultline_lab::course::{COMPACT_CHARS_MAX, Course, Gradebook, Item, Mode, Progress};
-use faultline_lab::tour::Tour;
+use faultline_teaching::course::{COMPACT_CHARS_MAX, Course, Gradebook, Item, Mode, Progress};
+use faultline_teaching::tour::Tour;
 use std::cmp::Reverse;
 use std::sync::LazyLock;
 

@@ -2,8 +2,8 @@
 
 use super::{CHOICE, RECAP, WRITES, course_of, edition, finished, perfect_result, sample};
 use crate::library::receipts::{grade, receipt};
-use faultline_lab::course::{Gradebook, Item, Mode, Progress};
-use faultline_lab::tour::Tour;
+use faultline_teaching::course::{Gradebook, Item, Mode, Progress};
+use faultline_teaching::tour::Tour;
 
 #[test]
 fn a_tour_and_its_chapters_share_their_work() {

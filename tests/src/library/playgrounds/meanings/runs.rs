@@ -2,11 +2,11 @@
 
 use super::Subject;
 use crate::library::playgrounds::cases::case;
+use faultline_analysis::chaos::random_scenario;
 use faultline_kernel::{Damage, KeyedRng, NodeId, RngPurpose, Span, Time};
-use faultline_lab::chaos::random_scenario;
-use faultline_lab::{
-    HeadlessRun, Input, Scenario, ScheduledInput, library_scenario, protocols, script,
-};
+use faultline_scenario::{Input, Scenario, library_scenario, protocols, script};
+use faultline_session::HeadlessRun;
+use faultline_sim::ScheduledInput;
 
 const UNTIL: Time = Time(1_200_000);
 /// Disks that are instant, quick, and slower than the network.

@@ -2,7 +2,7 @@
 
 use super::fields::{Fields, number, remove_button, short};
 use crate::base::words;
-use faultline_lab::course::RunSpec;
+use faultline_teaching::course::RunSpec;
 use serde_json::{Value, json};
 use yew::prelude::*;
 

@@ -11,8 +11,8 @@ use crate::base::words;
 use crate::browser::engine;
 use crate::browser::run_chunks::load_protocol;
 use crate::course::parts::{button, card};
-use faultline_lab::code::{self, Workload};
-use faultline_lab::course::{Assignment, AssignmentSpec};
+use faultline_foreign::Workload;
+use faultline_teaching::course::{Assignment, AssignmentSpec};
 use fields::{Edit, Fields};
 use gloo::timers::callback::Timeout;
 use gloo::utils::document;
@@ -75,7 +75,10 @@ impl Component for AssignmentForm {
 
     fn create(ctx: &Context<Self>) -> Self {
         ctx.link().send_future(async {
-            Msg::Loaded(load_protocol(code::PROTOCOL).await && engine::load().await.is_ok())
+            Msg::Loaded(
+                load_protocol(faultline_scenario::guests::code::PROTOCOL).await
+                    && engine::load().await.is_ok(),
+            )
         });
         Self { spec: (*ctx.props().opened.0).clone(), ..Self::default() }
     }

@@ -3,8 +3,9 @@
 use super::faults;
 use super::fields::{Fields, checkbox, labelled, line, number, program, prose, remove_button};
 use crate::base::words;
-use faultline_lab::code::{self, Workload};
-use faultline_lab::course::{AssignmentSpec, RunSpec};
+use faultline_foreign::Workload;
+use faultline_guests::code;
+use faultline_teaching::course::{AssignmentSpec, RunSpec};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 

@@ -3,8 +3,8 @@
 use super::sections::run_name;
 use crate::base::words;
 use crate::browser::clock::now_ms;
-use faultline_lab::Error;
-use faultline_lab::course::{Assignment, AssignmentCheck, RunOutcome};
+use faultline_scenario::Error;
+use faultline_teaching::course::{Assignment, AssignmentCheck, RunOutcome};
 use yew::prelude::*;
 
 /// The page is drawn again after this many milliseconds of work.

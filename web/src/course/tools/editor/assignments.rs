@@ -6,7 +6,7 @@ use crate::course::parts::card;
 use crate::course::shelf::{StoredItem, UnfinishedAssignment};
 use crate::course::tools::Given;
 use crate::course::tools::assignment::{AssignmentForm, FormEvent, new_spec};
-use faultline_lab::course::{ITEMS_MAX, Item};
+use faultline_teaching::course::{ITEMS_MAX, Item};
 use std::rc::Rc;
 use yew::prelude::*;
 

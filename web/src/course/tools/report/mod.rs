@@ -7,7 +7,7 @@ use crate::base::words;
 use crate::browser::mount_page::add_styles;
 use crate::course::parts::item_title;
 use crate::course::tour_item::chapters;
-use faultline_lab::course::{Attempt, ClassReport, Gradebook, Item, Mistake, ReportRow};
+use faultline_teaching::course::{Attempt, ClassReport, Gradebook, Item, Mistake, ReportRow};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::sync::Once;

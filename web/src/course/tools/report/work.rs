@@ -3,13 +3,13 @@
 
 use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::UserAction;
-use crate::base::lab::{Scenario, link};
 use crate::base::words;
 use crate::browser::page_url::share_url;
 use crate::course::parts::{button, save};
 use crate::opening::local_files::file_name;
 use crate::problem::{self, Feedback, ProblemCard};
-use faultline_lab::course::{Attempt, Item, StudentWork};
+use faultline_scenario::{Scenario, link};
+use faultline_teaching::course::{Attempt, Item, StudentWork};
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -1,0 +1,246 @@
+//! What a change of settings has changed. Copies of the run before and after it are played over the
+//! same span of time, and their decisions, telling metrics, properties and actions are compared.
+
+use super::changed_decisions;
+use super::faults_at_leader::{hits, leader_after, leader_before};
+use super::metrics::{
+    MeasuredRun, TellingMetric, named_metrics, say, settling_time, telling_metrics,
+};
+use faultline_explain::playground::{headline, outcomes_only_in};
+use faultline_explain::settings;
+use faultline_kernel::{MetricDefinition, Span, Time};
+use faultline_scenario::catalogue::protocol_catalogue;
+use faultline_scenario::words::word;
+use faultline_scenario::{Error, Input, Scenario};
+use faultline_session::run::causes::is_fault;
+use faultline_session::run::input_sentences::input_text;
+use faultline_session::{HeadlessRun, Session};
+use faultline_sim::{EventKind, Record};
+use std::collections::BTreeMap;
+
+/// If a run has more events than this, a shorter span is compared.
+pub const COMPARED_EVENTS_MAX: u32 = 300_000;
+/// How many differences are told.
+const DIFFERENCES_MAX: usize = 2;
+/// Values that differ by less than this share of the larger one are told last.
+const SLIGHT_SHARE: f64 = 0.1;
+/// Of so many faults it is checked whether they still hit the leader.
+const FAULTS_MAX: usize = 8;
+const SECOND_US: u64 = 1_000_000;
+
+/// The values of a run's metrics by their ids.
+pub type Values = BTreeMap<String, Option<f64>>;
+
+/// How two runs differ.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct Differences {
+    /// Both were measured from their start to this time.
+    pub until: Time,
+    /// Whether that is earlier than intended, because of [`COMPARED_EVENTS_MAX`].
+    pub is_shortened: bool,
+    /// Sentences about the decisions that only one run has, and then such as “1 election instead
+    /// of 6.”
+    pub sentences: Vec<String>,
+    /// The name and the value of each telling metric, if none of them differs.
+    pub unchanged: Vec<[String; 2]>,
+    /// The properties that are violated only after the change.
+    pub broken: Vec<String>,
+    /// Those that were violated only before it.
+    pub mended: Vec<String>,
+    /// Those that are violated in both runs.
+    pub still_broken: Vec<String>,
+    /// The actions that had an effect before, and have none now.
+    pub without_effect: Vec<String>,
+    /// The faults that hit the leader only before the change.
+    pub missing_leader: Vec<String>,
+    /// Those that hit it only after the change.
+    pub hitting_leader: Vec<String>,
+}
+
+/// The two runs, which are played a stretch at a time.
+pub struct BeforeAndAfter {
+    scenarios: [Scenario; 2],
+    runs: [MeasuredRun; 2],
+    until: Time,
+    is_shortened: bool,
+}
+
+/// The branch that is shown, as a scenario of its own.
+#[must_use]
+pub fn shown_run(session: &Session) -> Scenario {
+    settings::branch_as_scenario(session)
+}
+
+/// A scenario without these inputs, which were applied at about this time.
+#[must_use]
+pub fn without_inputs(mut scenario: Scenario, inputs: &[Input], time: Time) -> Scenario {
+    for input in inputs {
+        let same = scenario.inputs.iter().enumerate().rev().filter(|(_, it)| it.input == *input);
+        let place = same.min_by_key(|(_, it)| it.at.0.abs_diff(time.0)).map(|(place, _)| place);
+        if let Some(place) = place {
+            scenario.inputs.remove(place);
+        }
+    }
+    scenario
+}
+
+/// The end of a span of whole seconds that has all that was `seen` of a run, and the result of the
+/// last action until then.
+#[must_use]
+pub fn telling_end(scenario: &Scenario, seen: Time) -> Time {
+    let times = scenario.inputs.iter().map(|scheduled| scheduled.at);
+    let last = times.filter(|time| *time <= seen + Span(1)).max().unwrap_or(Time::ZERO);
+    let settled = (last + settling_time(&scenario.protocol)).0 + SECOND_US / 2;
+    Time((settled / SECOND_US).max(seen.0.div_ceil(SECOND_US)) * SECOND_US)
+}
+
+impl BeforeAndAfter {
+    /// The run before the change and the one after it, at their start.
+    ///
+    /// # Errors
+    /// What is wrong with one of the scenarios.
+    pub fn begin(scenarios: [Scenario; 2], until: Time) -> Result<Self, Error> {
+        let [before, after] = &scenarios;
+        let telling = telling_metrics(&after.protocol).into_iter().map(|metric| metric.id);
+        let ids: Vec<_> =
+            telling.chain(["answered", "messages", "broken"]).map(str::to_owned).collect();
+        let begin = |scenario| MeasuredRun::begin(scenario, until, &ids);
+        let runs = [begin(before)?, begin(after)?];
+        Ok(Self { scenarios, runs, until, is_shortened: false })
+    }
+
+    /// Plays each run on for at most so many events. Returns the result once both have ended.
+    ///
+    /// # Errors
+    /// That a run has reached a limit of the simulator.
+    pub fn advance(&mut self, events: u32) -> Result<Option<Differences>, Error> {
+        let [before, after] = &mut self.runs;
+        if [before.advance(events)?, after.advance(events)?] == [true; 2] {
+            return Ok(Some(self.differences()));
+        }
+        let mut runs = self.runs.iter().map(|run| &run.played().play);
+        if let Some(long) = runs.find(|run| run.head_events() > COMPARED_EVENTS_MAX)
+            && long.head_time() > Time::ZERO
+        {
+            let until = Time(long.head_time().0 / 4 * 3);
+            *self = Self { is_shortened: true, ..Self::begin(self.scenarios.clone(), until)? };
+        }
+        Ok(None)
+    }
+
+    fn differences(&self) -> Differences {
+        let runs = self.runs.each_ref().map(MeasuredRun::played);
+        let values = self.runs.each_ref().map(MeasuredRun::values_as_drawn);
+        let [was_broken, is_broken] = runs.map(violated_properties);
+        let broken = only_in(&is_broken, &was_broken);
+        let [was_idle, is_idle] = runs.map(HeadlessRun::inputs_without_effect);
+        let mut numbers = Differences::of_values(runs[1].about.id, &values, self.until);
+        let outcomes = outcomes_only_in(runs);
+        let decision = |(id, own, other): (&str, usize, usize)| {
+            let note = || headline(runs[own], changed_decisions::only_in(runs[own], runs[other])?);
+            let text = outcomes[own].clone().or_else(note)?;
+            Some(say(id, &[("decision", text.into())]))
+        };
+        let changes = [("metric-decision-gone", 0, 1), ("metric-decision-new", 1, 0)];
+        let mut sentences: Vec<String> = changes.into_iter().filter_map(decision).collect();
+        // The count of messages is told only if nothing else differs.
+        if sentences.is_empty() || numbers.unchanged.is_empty() {
+            sentences.append(&mut numbers.sentences);
+        } else {
+            numbers.unchanged.clear();
+        }
+        sentences.truncate(DIFFERENCES_MAX + 1);
+        Differences {
+            sentences,
+            is_shortened: self.is_shortened,
+            mended: only_in(&was_broken, &is_broken),
+            still_broken: only_in(&is_broken, &broken),
+            broken,
+            without_effect: only_in(&is_idle, &was_idle).into_iter().map(|it| it.1).collect(),
+            missing_leader: self.at_leader_only_in(0),
+            hitting_leader: self.at_leader_only_in(1),
+            ..numbers
+        }
+    }
+
+    /// The faults of both runs that hit the leader only in the one with this index.
+    fn at_leader_only_in(&self, index: usize) -> Vec<String> {
+        let mut common = self.scenarios[0].clone();
+        common.inputs.retain(|it| it.at <= self.until && is_fault(&it.input));
+        common.inputs.truncate(FAULTS_MAX);
+        common.inputs.retain(|fault| self.scenarios[1].inputs.contains(fault));
+        let places = |which: usize| -> Vec<usize> {
+            let (run, scenario) = (self.runs[which].played(), &self.scenarios[which]);
+            let hits_leader = |place: &usize| {
+                let fault = &common.inputs[*place];
+                // A link stays cut, so in the other run it also hits a leader that comes later.
+                let lasts = which != index && matches!(fault.input, Input::CutLink { .. });
+                leader_before(run.about, &run.play, fault.at)
+                    .or_else(|| leader_after(&run.play, fault.at).filter(|_| lasts))
+                    .is_some_and(|leader| hits(run, scenario, &fault.input, leader))
+            };
+            (0..common.inputs.len()).filter(hits_leader).collect()
+        };
+        let own = self.runs[index].played();
+        let text = |at: usize| input_text(own.about, own.play.names(), &common.inputs[at].input);
+        only_in(&places(index), &places(1 - index)).into_iter().map(text).collect()
+    }
+}
+
+impl Differences {
+    /// Compares the values of a protocol's metrics before and after a change.
+    #[must_use]
+    pub fn of_values(protocol: &str, values: &[Values; 2], until: Time) -> Self {
+        let both = |metric: &TellingMetric| values.each_ref().map(|run| *run.get(metric.id)?);
+        let sentence = |metric: &TellingMetric| {
+            let [before, after] = both(metric);
+            metric.difference(before, after)
+        };
+        let common = |id| named_metrics(protocol).into_iter().find(|metric| metric.id == id);
+        let mut telling = telling_metrics(protocol);
+        // The properties themselves are named.
+        telling.retain(|metric| metric.id != "broken");
+        if let Some(answered) = common("answered") {
+            // Without any answer there is no wait, and the number of answers says why.
+            let has_none = both(&answered).contains(&Some(0.0));
+            telling.retain(|metric| !(has_none && is_wait(protocol, metric.id)));
+            if !is_slight(both(&answered)) && !telling.contains(&answered) {
+                telling.insert(usize::from(!has_none), answered);
+            }
+        }
+        let (slight, clear): (Vec<_>, Vec<_>) = telling.iter().partition(|it| is_slight(both(it)));
+        let mut sentences: Vec<_> =
+            clear.into_iter().chain(slight).filter_map(sentence).take(DIFFERENCES_MAX).collect();
+        let mut unchanged = Vec::new();
+        if sentences.is_empty() {
+            let row = |it: &TellingMetric| Some([it.name(), it.format(both(it)[1]?)]);
+            unchanged.extend(telling.iter().filter_map(row));
+            sentences.extend(common("messages").as_ref().and_then(sentence));
+        }
+        Self { until, sentences, unchanged, ..Self::default() }
+    }
+}
+
+fn is_wait(protocol: &str, id: &str) -> bool {
+    let own = protocol_catalogue::protocol(protocol).map_or(&[][..], |entry| entry.metrics);
+    id.ends_with("latency_ms")
+        || own.iter().any(|it| it.id == id && it.measure == MetricDefinition::ClientLatency)
+}
+
+fn is_slight(values: [Option<f64>; 2]) -> bool {
+    match values {
+        [Some(one), Some(other)] => (one - other).abs() <= one.max(other) * SLIGHT_SHARE,
+        [one, other] => one.is_none() && other.is_none(),
+    }
+}
+
+fn violated_properties(run: &HeadlessRun) -> Vec<String> {
+    let violations = run.log().iter_from(0).filter(|record| record.kind() == EventKind::Broken);
+    let kinds: Vec<u8> = violations.map(Record::subkind).collect();
+    let violated = (0..).zip(run.about.properties).filter(|(kind, _)| kinds.contains(kind));
+    violated.map(|(_, property)| word(&[run.about.id, "property", property.id])).collect()
+}
+
+fn only_in<T: Clone + PartialEq>(these: &[T], others: &[T]) -> Vec<T> {
+    these.iter().filter(|item| !others.contains(item)).cloned().collect()
+}

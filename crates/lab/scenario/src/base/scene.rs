@@ -1,0 +1,1 @@
+//! The scene of a moment, which the layout defines.
