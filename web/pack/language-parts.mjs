@@ -98,9 +98,9 @@ function mayBeQuoted(origin, firstProtocol) {
 }
 
 /**
- * What the build script of `crates/teaching/languages` has written. Cargo keeps the folders of earlier
- * builds, so this takes the one whose packs are in the page.
- * @type {(page: PlainPage, builds: string) => string}
+ * What the build script of `crates/teaching/languages` has written. Cargo keeps the folders of
+ * earlier builds, so this takes the one whose packs are in the page. @type {(page: PlainPage,
+ * builds: string) => string}
  */
 function outputFolder({ packed, read }, builds) {
   const chunks = [...packed.keys()].filter(isWholeLanguage).map(read);

@@ -1,7 +1,7 @@
 //! The exercises, and their check. `docs/exercises.md` describes them.
 //!
-//! Each has two files in `crates/programs/code/src`: `scenarios/exercise-NAME.toml` has its knobs and the
-//! code to begin with, and `exercises/NAME.toml` its text and the runs of its check.
+//! Each has two files in `crates/programs/code/src`: `scenarios/exercise-NAME.toml` has its knobs
+//! and the code to begin with, and `exercises/NAME.toml` its text and the runs of its check.
 
 use super::report::{Checker, no_program};
 use faultline_code::{ENGINE, EXERCISE_CHOICES};

@@ -1,9 +1,9 @@
 //! The message catalogue: every text that users read, by its id.
 //!
 //! The messages are in Fluent files beside the code that they belong to. The build script compiles
-//! them into one text (`catalogue/src/words.rs`), so that the page needs no parser. The texts of the page
-//! itself are in a catalogue of their own. A table of messages in the program would be as fast, but
-//! its addresses take as many bytes as the messages.
+//! them into one text (`catalogue/src/words.rs`), so that the page needs no parser. The texts of
+//! the page itself are in a catalogue of their own. A table of messages in the program would be as
+//! fast, but its addresses take as many bytes as the messages.
 
 pub use super::language::{Language, in_english, language, language_tag, set_language, translated};
 pub use crate::base::truncate::truncate_middle;

@@ -13,7 +13,7 @@ const DEPENDENCIES_DOC: &str = "docs/dependencies.md";
 const ARROW: &str = "──►";
 /// Test packages, which may depend on everything.
 const TEST_PACKAGES: [&str; 2] = ["tests", "bench"];
-/// The crate that no chain of arrows leads to, so that others see protocols only as data. It has a
+/// The crate whose code only its own arrows open, so that others see protocols as data. It has a
 /// folder for each protocol, and no limit on its size.
 const PROTOCOLS: &str = "protocols";
 /// How many lines of Rust a crate under `crates/` may have, with its tests.
@@ -39,17 +39,21 @@ impl<'a> AllowedDependencies<'a> {
     }
 
     /// Whether an arrow or a chain of them leads from one crate to the other.
-    fn allows(&self, name: &str, other: &str) -> bool {
-        let mut reached: Vec<&str> = vec![name];
-        let mut next = 0;
-        while let Some(known) =
-            reached.get(next).copied().filter(|_| other != PROTOCOLS || next == 0)
-        {
-            let new = self.0.get(known).into_iter().flatten().filter(|it| !reached.contains(it));
-            reached.extend(new.copied().collect::<Vec<_>>());
-            next += 1;
+    fn leads(&self, name: &str, other: &str) -> bool {
+        let (mut pending, mut reached) = (vec![name], BTreeSet::new());
+        while let Some(known) = pending.pop() {
+            let next = self.0.get(known).into_iter().flatten().copied();
+            pending.extend(next.filter(|it| reached.insert(*it)));
         }
-        reached[1..].contains(&other)
+        reached.contains(other)
+    }
+
+    /// Whether one crate may use the code of the other.
+    fn allows(&self, name: &str, other: &str) -> bool {
+        if other == PROTOCOLS {
+            return self.0.get(name).is_some_and(|known| known.contains(other));
+        }
+        self.leads(name, other)
     }
 }
 
@@ -101,7 +105,7 @@ pub(super) fn forbidden_file_reads(sources: &[RepoFile]) -> Vec<String> {
             let others: BTreeSet<&str> =
                 paths.iter().filter_map(|it| crate_of(it, &folders)).collect();
             for other in others {
-                if other != name && !drawing.allows(name, other) {
+                if other != name && !drawing.leads(name, other) {
                     let place = format!("{}:{}", source.path, index + 1);
                     violations.push(format!("{place}: {name} may not read files of {other}"));
                 }
