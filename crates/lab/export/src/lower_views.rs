@@ -154,7 +154,7 @@ pub fn entry_text(session: &Session, cell: &StripCell) -> String {
     session.timeline().branch_run().play.cell_text(cell)
 }
 
-/// The name that the scenario gives to a node, or else [`crate::Timeline::short_name`].
+/// The name that the scenario gives to a node, or else [`faultline_session::Timeline::short_name`].
 #[must_use]
 pub fn short_name(session: &Session, node: NodeId) -> String {
     session.timeline().branch_run().play.drawn_short_name(node)

@@ -55,7 +55,7 @@ impl SwarmSession {
         Telling::new(&self.story, story, now, self.playing, None)
     }
 
-    /// As [`crate::Story::results_revision`].
+    /// As [`faultline_session::Story::results_revision`].
     #[must_use]
     pub fn results_revision(&self) -> u32 {
         self.reading().revision()
@@ -129,7 +129,8 @@ impl SwarmSession {
         self.playing.then(|| self.story.playing_command())
     }
 
-    /// Lets the swarm play without a reader, as [`crate::Session::play_through`] does for a run.
+    /// Lets the swarm play without a reader, as [`faultline_session::Session::play_through`] does
+    /// for a run.
     ///
     /// # Errors
     /// As for [`SwarmSession::apply`].
@@ -138,7 +139,7 @@ impl SwarmSession {
         self.apply(Command::Play)
     }
 
-    /// Does what [`crate::Session::rest_at_step`] does for a run.
+    /// Does what [`faultline_session::Session::rest_at_step`] does for a run.
     pub fn rest_at_step(&mut self) {
         let is_at_step = self.story.steps.iter().any(|step| step.at_us == self.time());
         if self.playing && self.follows_story() && is_at_step {
@@ -156,7 +157,8 @@ impl SwarmSession {
         self.apply(Command::StepForward)
     }
 
-    /// Does what a key of a clicker does, as [`crate::Session::turn_page`] does for a run.
+    /// Does what a key of a clicker does, as [`faultline_session::Session::turn_page`] does for a
+    /// run.
     ///
     /// # Errors
     /// As for [`SwarmSession::apply`].

@@ -24,7 +24,7 @@ const CHECKED_EVENTS_MAX: u32 = 20_000;
 /// How a control gets a new value.
 #[derive(Clone, PartialEq, Debug)]
 pub enum ControlChange {
-    /// By these inputs, for [`crate::Command::InterveneAll`].
+    /// By these inputs, for [`faultline_session::Command::InterveneAll`].
     Inputs(Vec<Input>),
     /// By opening this scenario instead, which may be a swarm.
     Scenario(Box<Scenario>),

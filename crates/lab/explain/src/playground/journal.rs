@@ -31,7 +31,7 @@ pub struct JournalLine {
     pub icon: JournalIcon,
     /// The event that it reports.
     pub event: u32,
-    /// The moment that shows it, for [`crate::Command::Seek`].
+    /// The moment that shows it, for [`faultline_session::Command::Seek`].
     pub moment: Moment,
     /// How many more of its kind followed before the next action, without a line of their own.
     pub repeats: usize,

@@ -65,7 +65,7 @@ pub struct ButtonRow {
     pub label: String,
     /// A shorter label that stays the same while the run plays, if it has one.
     pub short: Option<String>,
-    /// What it does, for [`crate::Command::Intervene`].
+    /// What it does, for [`faultline_session::Command::Intervene`].
     pub input: Input,
     /// Whether it does that in a new run, which [`super::fresh_start`] makes.
     pub starts_afresh: bool,
@@ -82,8 +82,9 @@ impl Narration {
 }
 
 /// What is going on at this moment. It is `None` while the session is on its way to another
-/// moment, and if the protocol has no playground. In the page, [`crate::load_protocol`] must
-/// have loaded even the first protocol. The buttons are aimed at the selected node.
+/// moment, and if the protocol has no playground. In the page,
+/// [`faultline_scenario::load_protocol`] must have loaded even the first protocol. The buttons are
+/// aimed at the selected node.
 #[must_use]
 pub fn narration_of(session: &Session, selected: Option<NodeId>) -> Option<Narration> {
     let rows = |controls: &[Control]| control_rows(session, controls);

@@ -28,7 +28,7 @@ pub struct SentenceRow {
     pub nodes: Vec<NodeId>,
     /// The id of the concept that explains it.
     pub concept: Option<String>,
-    /// The event that it reports, for [`crate::describe::why`].
+    /// The event that it reports, for [`faultline_session::describe::why`].
     pub event: Option<u32>,
     /// What it asserts.
     pub claims: Vec<Claim>,

@@ -46,7 +46,7 @@ pub fn report_of_run(run: &HeadlessRun) -> Option<Report> {
 /// is, and need not call the program again when it plays on.
 ///
 /// The events and moments of the report are those that the branch will have: to go to one, first
-/// [`crate::Command::RunTo`] its time. After any new input it takes a new checker.
+/// [`faultline_session::Command::RunTo`] its time. After any new input it takes a new checker.
 pub struct Checker {
     play: ScenarioRun,
     end: Time,

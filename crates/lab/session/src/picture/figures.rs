@@ -13,7 +13,7 @@ type SequenceView =
 /// names, which lets the page load the larger sets as chunks.
 ///
 /// A picture whose figure is of another kind has its graph, and lists the figure in
-/// [`Picture::left_out`](super::Picture::left_out).
+/// [`Picture::left_out`](faultline_picture::Picture::left_out).
 #[derive(Clone, Copy, Debug)]
 pub struct Figures {
     pub(super) of_protocol: fn(&Figure) -> Option<&dyn Drawn>,

@@ -24,7 +24,8 @@ pub const RETOLD_STEPS_MAX: usize = 12;
 /// Otherwise the steps before the reader's first action are followed by steps from the journal.
 ///
 /// It covers all that was played of the branch, whichever moment is shown. New captions are in the
-/// current language. In the page, [`crate::load_protocol`] must have loaded the protocol.
+/// current language. In the page, [`faultline_scenario::load_protocol`] must have loaded the
+/// protocol.
 ///
 /// # Errors
 /// If the session is still being opened, the story would have too many steps, or the run depends on

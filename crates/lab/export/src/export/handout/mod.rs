@@ -91,7 +91,8 @@ impl Handout {
         self.front = html::notes(&self.title, lists);
     }
 
-    /// Adds a text, such as that of a concept. It may have the marks of [`crate::markup`].
+    /// Adds a text, such as that of a concept. It may have the marks of
+    /// [`faultline_scenario::markup`].
     pub fn add_text(&mut self, title: &str, text: &str) {
         let html = html::paragraphs("", text);
         self.parts.push(Part { title: title.to_owned(), html, ..Part::default() });
