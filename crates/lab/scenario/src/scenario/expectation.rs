@@ -47,6 +47,7 @@ pub struct Expectation {
 
 /// The kinds of expectation.
 pub enum Kind<'a> {
+    /// A field of a node has a value.
     Field {
         /// The node.
         node: NodeId,
@@ -55,12 +56,14 @@ pub enum Kind<'a> {
         /// The value, as it is stored.
         value: &'a str,
     },
+    /// So many nodes have a role.
     Role {
         /// The id of the role.
         role: &'a str,
         /// How many nodes have it.
         nodes: u32,
     },
+    /// A property holds, or is violated.
     Property {
         /// The id of the property.
         property: &'a str,

@@ -1,5 +1,5 @@
 //! What a reader has achieved in a story: first answers, solutions of tasks, and the end. The
-//! session only keeps it; `course/` makes a result of it, so that the first load stays small.
+//! session only keeps it; `results/` makes a result of it.
 
 use super::Story;
 use super::progress::StoryProgress;
