@@ -43,7 +43,8 @@ fn a_receipt_is_found_between_signs_beside_an_incomplete_copy_and_in_encoded_mai
     let course = read(include_str!("../../../courses/course.toml")).expect("it opens");
     let envelope = &RECEIPT[RECEIPT.find("FAULTLINE").expect("it has one")..];
     let html = format!("<p>{}</p>", RECEIPT.replace('\n', "<br>").replace('+', "&#43;"));
-    let utf_16: Vec<u8> = RECEIPT.encode_utf16().flat_map(u16::to_le_bytes).collect();
+    let marked = format!("\u{feff}{RECEIPT}");
+    let utf_16: Vec<u8> = marked.encode_utf16().flat_map(u16::to_le_bytes).collect();
     let encoded = mail(&[("base64", base64(RECEIPT.as_bytes()))]);
     for file in [
         format!("I cut it because term<newTerm there.\n\n{RECEIPT}\nThen n1 -> follower.\n"),

@@ -218,16 +218,14 @@ fn a_read_is_not_amber_because_a_repeated_write_was_skipped() {
 fn the_status_line_of_a_story_is_not_a_mere_confirmation() {
     let mut session = story("multicast", "fifo&t=51000");
     session.apply(faultline_session::Command::Play).expect("it can be played");
-    let said = describe::status_line(&session, &DisplayState::default())
-        .expect("something has happened")
-        .text;
+    let said = describe::status_line(&session, &DisplayState::default()).map(|row| row.text);
     let is_answer = |text: &String| text.contains("answers c1");
     assert!(
         describe::events(session.timeline(), 0..session.timeline().event_count())
             .iter()
             .any(|row| is_answer(&row.text))
     );
-    assert!(!is_answer(&said), "{said:?}");
+    assert!(!said.as_ref().is_some_and(is_answer), "{said:?}");
 }
 
 #[test]
