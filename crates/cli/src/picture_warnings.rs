@@ -45,7 +45,7 @@ pub(crate) fn of_targets(
                     None => session.insert(story_at(scenario, Time::ZERO)?),
                 };
                 go_to(session, step.at_us)?;
-                describe::target_warnings(&session, size)
+                describe::target_warnings(session, size)
             }
             // Of several steps at one time, a session shows the picture of the last.
             count => {

@@ -175,7 +175,7 @@ pub(super) trait Page {
             OpeningStatus::Failed(request) => {
                 // A file is not in the address, and would not open after a reload.
                 if !self.is_changed() && !request.is_file() {
-                    page_url::reload_if_updated(&request_fragment(&request));
+                    page_url::reload_if_updated(&request_fragment(request));
                 }
                 self.common().banner = None;
                 self.show_dialog(None);

@@ -67,7 +67,7 @@ fn achievements_that_have_waited_as_text_give_the_same_result_but_only_in_their_
         let done = Achievements::of(session);
         let (answers, solutions) = (done.write_answers(&story), done.write_solutions());
         let read = Achievements::read(&story, &answers, &solutions).expect("we wrote it");
-        assert_eq!(read.result(&story), story_result::of_session(&session));
+        assert_eq!(read.result(&story), story_result::of_session(session));
         let reworded = story_from(&STORY.replace("Will n1 commit", "Will n2 commit"));
         for other in [reworded, Scenario { seed: 9, ..story.clone() }] {
             assert_eq!(Achievements::read(&other, &answers, &solutions), None);

@@ -43,7 +43,7 @@ pub fn replayed_at_node(session: &Session, row: &SettingRow, value: u64) -> Opti
     let knob = node_knobs::holding_node(session.timeline().protocol(), id)?;
     let (attribute, number) = if value > 0 { ("-with", value) } else { ("-without", row.value) };
     let node = numbered(number).filter(|node| node.index() < session.timeline().nodes())?;
-    label_of(&knob, session, attribute, node)
+    label_of(knob, session, attribute, node)
 }
 
 /// Takes the node out of its knob, or puts it into a free one, or else into the last one.

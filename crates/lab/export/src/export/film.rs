@@ -228,7 +228,7 @@ impl Film {
             let StoryPlayer::Run(session) = &mut self.player else {
                 return self.player.apply(Command::Play);
             };
-            let journal = playground::journal_of(&session, &DisplayState::default());
+            let journal = playground::journal_of(session, &DisplayState::default());
             let ends = match self.part {
                 FilmPart::Between([one, other]) => Some([one.min(other), one.max(other)]),
                 FilmPart::WholeRun if journal.iter().any(JournalLine::is_action) => {

@@ -18,7 +18,7 @@ impl HeadlessRun {
         let conditions = question.answers.iter().filter_map(|answer| answer.condition.as_ref());
         let (text, mut reasons) = (&question.text, Vec::new());
         for condition in conditions {
-            let reason = expectation_check::why_unmet(&condition, self.about, &self.play)?;
+            let reason = expectation_check::why_unmet(condition, self.about, &self.play)?;
             if self.is_misspelt(condition) {
                 return Some(format!("an answer to “{text}” has a misspelt value: {reason}"));
             }
