@@ -245,7 +245,7 @@ async fn load_source(source: &Source, load_swarm_page: LoadSwarmPage) -> LoadOut
         script_player::load().await;
     }
     if let Ok(scenario) = &scenario
-        && !load_views(scenario).await
+        && !(load_originals(scenario).await && load_views(scenario).await)
     {
         return LoadOutcome::Unavailable;
     }
@@ -332,6 +332,16 @@ fn may_quote_other_parts(scenario: &Scenario) -> bool {
     scenario.script().is_some()
         || is_unknown(&scenario.title)
         || scenario.steps.iter().any(|step| is_unknown(&step.text))
+}
+
+/// A story that comes whole may be one of the library, for which the reader's work then counts.
+/// Loads the stories that it is compared with; `false` if that fails.
+async fn load_originals(scenario: &Scenario) -> bool {
+    let Scenario { protocol, library_id, steps, .. } = scenario;
+    steps.is_empty()
+        || scenario.script().is_some()
+        || faultline_scenario::library_scenario(protocol, library_id).is_ok()
+        || faultline_scenario::load_protocol(protocol).await
 }
 
 /// Loads the code that draws the figures of a scenario; `false` if that fails.
