@@ -112,9 +112,34 @@ fn report_doubt(check: &mut Check<'_>, history: &History<'_>, report: &Report) {
             some writes open, and the search for an order that fits the model has given up. Run \
             fewer transactions at once, or use more keys."
             .to_owned(),
+        Some(Doubt::Inconsistent(model)) => format!(
+            "A read differs from the earlier steps of its own transaction (internal), and the \
+             checker can prove the model {} only for histories without such a read. Check \
+             snapshot-isolation to see that read, or read-committed to allow it.",
+            model.name()
+        ),
+        Some(Doubt::Unproven { model, through, anomaly }) => unproven(model, through, anomaly),
         _ => return,
     };
     check.report(Fault::Undecided, text);
+}
+
+fn unproven(
+    model: ConsistencyModel,
+    through: ConsistencyModel,
+    anomaly: Option<AnomalyKind>,
+) -> String {
+    let (model, through) = (model.name(), through.name());
+    let cause = match anomaly {
+        Some(kind) => format!(
+            "which this history breaks ({}). Check {through} to see that anomaly",
+            kind.name()
+        ),
+        None => "for which its search has given up. Run fewer transactions at once, or use more \
+            keys"
+            .to_owned(),
+    };
+    format!("The checker can prove the model {model} only through the stronger {through}, {cause}.")
 }
 
 /// A model that forbids no anomaly has not been checked, so no history is valid under it.

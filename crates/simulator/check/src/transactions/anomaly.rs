@@ -100,6 +100,19 @@ pub enum Anomaly {
         /// The last write of each.
         writes: [Place; 2],
     },
+    /// A transaction sees one write of another one, and misses a second.
+    FracturedRead {
+        /// A read, and the write that it shows.
+        seen: [Place; 2],
+        /// A read, and the write that it lacks.
+        missed: [Place; 2],
+    },
+    /// Two transactions wrote the same two registers, and a third read one from each. It counts as
+    /// a fractured read of whichever came later.
+    MixedRead {
+        /// Each read, and the write that it shows.
+        seen: [[Place; 2]; 2],
+    },
     /// The reads leave the order of some writes open, but each of their orders gives a cycle.
     NoVersionOrder {
         /// Each of the cycles is of this kind, or of a more severe one.
@@ -178,6 +191,11 @@ pub enum AnomalyKind {
     CyclicVersions,
     /// See [`Anomaly::LostUpdate`].
     LostUpdate,
+    /// See [`Anomaly::FracturedRead`] and [`Anomaly::MixedRead`].
+    FracturedRead {
+        /// Whether the reader is known to have seen the writer before it missed a write.
+        is_seen_first: bool,
+    },
     /// See [`Anomaly::Cycle`].
     Cycle(CycleKind),
     /// See [`Anomaly::NoVersionOrder`].
@@ -236,6 +254,10 @@ impl Anomaly {
             Self::DuplicateElements { .. } => AnomalyKind::DuplicateElements,
             Self::IncompatibleOrder { .. } => AnomalyKind::IncompatibleOrder,
             Self::LostUpdate { .. } => AnomalyKind::LostUpdate,
+            Self::FracturedRead { seen, missed } => {
+                AnomalyKind::FracturedRead { is_seen_first: seen[0] < missed[0] }
+            }
+            Self::MixedRead { .. } => AnomalyKind::FracturedRead { is_seen_first: false },
             Self::NoVersionOrder { kind, .. } => AnomalyKind::NoVersionOrder(*kind),
         }
     }
@@ -260,6 +282,8 @@ impl Anomaly {
             | Self::GarbageRead { read, .. }
             | Self::DuplicateElements { read, .. } => of(&[*read]),
             Self::IncompatibleOrder { reads } | Self::LostUpdate { reads, .. } => of(reads),
+            Self::FracturedRead { seen, .. } => of(seen),
+            Self::MixedRead { seen } => of(seen.as_flattened()),
             Self::NoVersionOrder { transactions, .. } => transactions.clone(),
         };
         transactions.sort_unstable();
@@ -282,6 +306,8 @@ impl AnomalyKind {
             Self::IncompatibleOrder,
             Self::CyclicVersions,
             Self::LostUpdate,
+            Self::FracturedRead { is_seen_first: false },
+            Self::FracturedRead { is_seen_first: true },
         ];
         // Only for these can the search prove that there is no order.
         let searched = CycleKind::all().filter(|kind| kind.shape >= Shape::GNonadjacent);
@@ -303,6 +329,7 @@ impl AnomalyKind {
             Self::IncompatibleOrder => "incompatible-order",
             Self::CyclicVersions => "cyclic-versions",
             Self::LostUpdate => "lost-update",
+            Self::FracturedRead { .. } => "fractured-read",
             Self::NoVersionOrder(_) => "no-version-order",
             Self::Cycle(kind) => return kind.name(),
         };

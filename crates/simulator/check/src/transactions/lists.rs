@@ -38,6 +38,33 @@ pub(super) fn infer(
     unread_appends(key, commits, |element| !order.positions.contains_key(&element))
 }
 
+/// Adds the order of the appends that `infer` misses in a list with an aborted element, or with
+/// reads that diverge. Only a model that allows those needs it.
+pub(super) fn add_dirty_order(key: &Key<'_>, graph: &mut GraphBuilder<'_>) {
+    let Some(longest) = key.reads.iter().max_by_key(|read| read.values.len()) else { return };
+    let may_have_committed = |write: &&Write| write.outcome != Outcome::Aborted;
+    let append_of = |element: &u64| Some(key.write_of(*element).filter(may_have_committed)?.place);
+    let is_dirty = longest.values.iter().any(|element| append_of(element).is_none());
+    let diverging = key.reads.iter().filter(|read| !longest.values.starts_with(read.values));
+    for read in diverging.chain(is_dirty.then_some(longest)) {
+        let elements = VersionOrder::shown_by(read).elements;
+        let appends = Vec::from_iter(elements.iter().filter_map(append_of));
+        for &[earlier, later] in appends.array_windows() {
+            graph.add(Reason::WriteWrite { earlier, later, read: read.place });
+        }
+    }
+    if !is_dirty {
+        return;
+    }
+    let order = VersionOrder::shown_by(longest);
+    if let Some(earlier) = order.elements.iter().rev().find_map(append_of) {
+        let unseen = key.writes.iter().filter(|write| !order.positions.contains_key(&write.value));
+        for write in unseen.filter(may_have_committed) {
+            graph.add(Reason::WriteWrite { earlier, later: write.place, read: longest.place });
+        }
+    }
+}
+
 fn unread_appends(
     key: &Key<'_>,
     commits: &[bool],

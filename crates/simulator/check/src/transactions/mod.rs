@@ -8,6 +8,7 @@
 //!
 //! Where the reads leave the order of some writes open, a graph without cycles proves nothing. The
 //! history is then valid only if a search finds an order that adds no forbidden cycle.
+//! Some models demand more than the absence of these anomalies, and are proved by stronger ones.
 //!
 //! The graph has a constant number of edges for each micro-operation, and nothing here recurses.
 
@@ -30,6 +31,8 @@ mod phases;
 mod versions;
 mod version_search;
 mod witness;
+mod fractured_reads;
+mod proof;
 #[cfg(test)]
 mod tests;
 
@@ -63,15 +66,44 @@ pub enum Doubt {
     OutOfSteps,
     /// The search for an order of the writes has given up.
     UnorderedWrites,
+    /// The checker has no rule for this model.
+    NoRule(ConsistencyModel),
+    /// A read contradicts its own transaction, and this model can be proved only if none does.
+    Inconsistent(ConsistencyModel),
+    /// A model can be proved only through a stronger one, which was not shown to hold.
+    Unproven {
+        /// The model that was asked for.
+        model: ConsistencyModel,
+        /// The stronger one.
+        through: ConsistencyModel,
+        /// What breaks the stronger one. `None` if a search has given up.
+        anomaly: Option<AnomalyKind>,
+    },
 }
 
 /// Checks a history against all of these models.
 ///
 /// The time is nearly linear in the size of the history, apart from two searches that each give up
 /// after `steps_max` more steps. One is for an order of the writes that the reads leave open. The
-/// other is for a G-single, under a model that forbids it but allows G-nonadjacent.
+/// other is for a G-single, under a model that forbids it but allows G-nonadjacent. A model that
+/// is proved through a stronger one takes a second check, and if that fails a search for a
+/// fractured read, which compares each transaction with those that it has read from.
 #[must_use]
 pub fn check(
+    history: &[Transaction],
+    data_type: DataType,
+    models: &[ConsistencyModel],
+    steps_max: u64,
+) -> Report {
+    let mut report = find_anomalies(history, data_type, models, steps_max);
+    if report.forbidden.is_empty() {
+        proof::complete(&mut report, history, data_type, models, steps_max);
+    }
+    report
+}
+
+/// Looks for Elle's anomalies, and for an order of the writes that adds no forbidden cycle.
+fn find_anomalies(
     history: &[Transaction],
     data_type: DataType,
     models: &[ConsistencyModel],
@@ -80,6 +112,7 @@ pub fn check(
     let is_forbidden = |kind| models.iter().any(|model| model.forbids(kind));
     let seeks_stale_reads =
         data_type == DataType::Register && is_forbidden(AnomalyKind::Cycle(stale_reads::KIND));
+    let allows_dirty_lists = data_type == DataType::List && !is_forbidden(AnomalyKind::AbortedRead);
     let (mut anomalies, mut stale) = (Vec::new(), Vec::new());
     let mut doubt = None;
     let mut graph = GraphBuilder::new(history);
@@ -99,6 +132,9 @@ pub fn check(
             DataType::List => lists::infer(&key, &commits, &mut graph, &mut anomalies),
             DataType::Register => registers::infer(&key, &commits, &mut graph, &mut anomalies),
         };
+        if allows_dirty_lists {
+            lists::add_dirty_order(&key, &mut graph);
+        }
         if versions.len() > 1 {
             unordered.push(versions);
         }
@@ -117,14 +153,7 @@ pub fn check(
     for part in graph.finish().cyclic_parts() {
         anomalies.extend(finder.find_in(&part));
     }
-    // As among the cycles, a kind is left out once it or a more severe one has been found.
-    let is_as_severe = |anomaly: &Anomaly| match anomaly {
-        Anomaly::Cycle { kind, .. } => stale_reads::KIND.includes(*kind),
-        _ => false,
-    };
-    if !anomalies.iter().any(is_as_severe) {
-        anomalies.extend(stale);
-    }
+    add_stale_reads(&mut anomalies, stale);
     if finder.has_given_up() {
         doubt = doubt.or(Some(Doubt::OutOfSteps));
     }
@@ -140,4 +169,15 @@ pub fn check(
         open_order.settle(steps_max, &mut report);
     }
     report
+}
+
+/// As among the cycles, a kind is left out once it or a more severe one has been found.
+fn add_stale_reads(anomalies: &mut Vec<Anomaly>, stale: Vec<Anomaly>) {
+    let is_as_severe = |anomaly: &Anomaly| match anomaly {
+        Anomaly::Cycle { kind, .. } => stale_reads::KIND.includes(*kind),
+        _ => false,
+    };
+    if !anomalies.iter().any(is_as_severe) {
+        anomalies.extend(stale);
+    }
 }

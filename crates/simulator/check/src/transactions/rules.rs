@@ -1,5 +1,6 @@
 //! Which model implies which, and what each forbids. The facts are those of
 //! `elle.consistency-model` in Elle 0.2.7, so that a model means here what it means in Maelstrom.
+//! Only the rules against fractured reads and a missing order of the writes are not Elle's.
 
 use super::anomaly::{AnomalyKind, CycleKind, Order, Shape};
 use super::model::ConsistencyModel;
@@ -18,6 +19,11 @@ impl ConsistencyModel {
         let is_ruled_out = |model: &Self| kinds.iter().any(|kind| model.forbids(*kind));
         let ruled_out = Self::ALL.iter().copied().filter(is_ruled_out);
         ruled_out.partition(|model| !model.directly_implied().iter().any(is_ruled_out))
+    }
+
+    /// Whether the other model holds whenever this one does.
+    pub(super) fn implies(self, other: Self) -> bool {
+        self.implied().contains(&other)
     }
 
     /// This model, and all that hold whenever it does.
@@ -90,7 +96,10 @@ impl ConsistencyModel {
             AbortedRead | IntermediateRead | DirtyUpdate | IncompatibleOrder | FutureRead => {
                 self == Self::ReadCommitted
             }
-            Internal => self == Self::ReadAtomic,
+            Internal | FracturedRead { is_seen_first: false } => self == Self::ReadAtomic,
+            FracturedRead { is_seen_first: true } => {
+                matches!(self, Self::MonotonicAtomicView | Self::MonotonicView)
+            }
             LostUpdate => matches!(self, Self::CursorStability | Self::UpdateAtomic),
         }
     }

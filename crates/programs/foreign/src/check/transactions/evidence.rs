@@ -62,6 +62,13 @@ fn links(anomaly: &Anomaly) -> Vec<Link> {
         Anomaly::LostUpdate { reads, writes } => [(reads[0], writes[1]), (reads[1], writes[0])]
             .map(|(read, write)| link(read, write, Reason::ReadWrite { read, write }))
             .to_vec(),
+        Anomaly::FracturedRead { seen: [saw, shown], missed: [read, write] } => vec![
+            link(shown, saw, Reason::WriteRead { write: shown, read: saw }),
+            link(read, write, Reason::ReadWrite { read, write }),
+        ],
+        Anomaly::MixedRead { seen } => {
+            seen.map(|[read, write]| link(write, read, Reason::WriteRead { write, read })).to_vec()
+        }
         _ => Vec::new(),
     }
 }

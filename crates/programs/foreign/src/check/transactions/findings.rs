@@ -56,6 +56,10 @@ pub(super) fn describe(history: &History<'_>, anomaly: &Anomaly) -> String {
             "Writes without an order",
             no_version_order(history, *kind, writes, transactions.len()),
         ),
+        Anomaly::FracturedRead { seen, missed } => {
+            ("Fractured read", fractured_read(history, *seen, *missed))
+        }
+        Anomaly::MixedRead { seen } => ("Fractured read", mixed_read(history, *seen)),
         _ => bad_value(history, anomaly),
     };
     shortened(&format!("{title} ({}): {account}", anomaly.kind().name()), TEXT_BYTES_MAX)
@@ -68,6 +72,10 @@ pub(super) fn culprit_and_other(
 ) -> (usize, Option<usize>) {
     match anomaly {
         Anomaly::AbortedRead { read, write } | Anomaly::IntermediateRead { read, write, .. } => {
+            return (read.transaction, Some(write.transaction));
+        }
+        Anomaly::FracturedRead { seen: [read, write], .. }
+        | Anomaly::MixedRead { seen: [[read, write], _] } => {
             return (read.transaction, Some(write.transaction));
         }
         Anomaly::StaleRead { read, shown, .. } => {
@@ -260,6 +268,28 @@ fn stale_read(
         step(history, newer),
         history.node(older),
         history.did(older),
+    )
+}
+
+fn fractured_read(history: &History<'_>, seen: [Place; 2], missed: [Place; 2]) -> String {
+    format!(
+        "{} and so saw the {} at {}. But it {} and missed the {} of that same transaction.",
+        step(history, seen[0]),
+        history.write_of(seen[1]),
+        history.node(seen[1]),
+        history.did(missed[0]),
+        history.write_of(missed[1]),
+    )
+}
+
+fn mixed_read(history: &History<'_>, [first, second]: [[Place; 2]; 2]) -> String {
+    format!(
+        "{} and {}. The two transactions that wrote these values, at {} and {}, each wrote both \
+         keys, so it saw only a part of whichever came later.",
+        step(history, first[0]),
+        history.did(second[0]),
+        history.node(first[1]),
+        history.node(second[1]),
     )
 }
 

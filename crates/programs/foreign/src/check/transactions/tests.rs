@@ -171,6 +171,38 @@ fn an_anomaly_that_the_model_allows_is_only_listed() {
 }
 
 #[test]
+fn a_fractured_read_is_told_and_shown() {
+    for (text, words, edge_kinds) in [
+        ("wx1 wy1 | ry rx1", "read null from key 1 and missed the write of 1", ["wr", "rw"]),
+        ("wx1 wy1 | wx2 wy2 | rx2 ry1", "each wrote both keys", ["wr", "wr"]),
+    ] {
+        let verdict = checked(TxnRwRegister, "read-atomic", &history(TxnRwRegister, text));
+        assert_eq!(verdict.validity, Validity::Invalid);
+        let [finding] = &verdict.findings[..] else { panic!("{verdict:?}") };
+        assert!(finding.text.contains(words), "{}", finding.text);
+        assert!(finding.text.ends_with("The model read-atomic forbids this."), "{}", finding.text);
+        let Some(Evidence::Cycle { edges, .. }) = verdict.evidence_of(finding) else {
+            panic!("{text} has no evidence");
+        };
+        assert!(edges.iter().map(|edge| &edge.kind).eq(edge_kinds), "{text}: {edges:?}");
+    }
+}
+
+#[test]
+fn a_model_that_is_not_proved_is_undecided_with_the_cause() {
+    for (model, text, words) in [
+        ("prefix", "wx1 | wy1 | rx1 ry | rx ry1", "isolation, which this history breaks (G-nonadj"),
+        ("update-serializable", "rx wy1 | ry wx1", "serializable, which this history breaks (G2"),
+        ("read-atomic", "ry wx1 wz1 | rz wx2 wy1", "for which its search has given up"),
+        ("repeatable-read", "wx1 rx | rx1", "its own transaction (internal)"),
+    ] {
+        let verdict = lists(model, text);
+        assert_eq!(verdict.validity, Validity::Unknown, "{verdict:?}");
+        assert!(verdict.findings[0].text.contains(words), "{verdict:?}");
+    }
+}
+
+#[test]
 fn many_cases_of_one_kind_are_one_finding() {
     let verdict = lists("read-committed", "wx1 ! ; rx1 ; rx1 ; rx1");
     let [finding] = &verdict.findings[..] else { panic!("{verdict:?}") };

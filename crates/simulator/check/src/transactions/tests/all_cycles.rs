@@ -29,7 +29,10 @@ fn every_cycle_is_real_and_the_most_severe_kind_is_found_at_its_shortest() {
         }
     }
     // A missing order of the writes is no single cycle, and the tests of executions reach it.
-    let kinds = AnomalyKind::all().filter(|kind| !matches!(kind, AnomalyKind::NoVersionOrder(_)));
+    // These models report a fractured read as one of the other kinds.
+    let kinds = AnomalyKind::all().filter(|kind| {
+        !matches!(kind, AnomalyKind::NoVersionOrder(_) | AnomalyKind::FracturedRead { .. })
+    });
     let missed: Vec<_> = kinds.filter(|kind| !kinds_seen.contains(kind)).collect();
     assert_eq!(missed, [], "the random histories must reach every kind");
 }
@@ -68,8 +71,30 @@ fn compare_models(seed: u64, naive: &Naive<'_>, expected: &BTreeMap<CycleKind, u
         let is_broken = kinds.any(|kind| is_plain_cycle(kind) && model.forbids(kind));
         let forbidden = check_as(naive.history, naive.data_type, model).forbidden;
         let is_reported = forbidden.iter().any(|anomaly| is_plain_cycle(anomaly.kind()));
-        assert_eq!(is_reported, is_broken, "seed {seed}, {model:?}");
+        // A model that allows dirty lists also takes the order of appends from them.
+        let is_dirty_g0 = !model.forbids(AnomalyKind::AbortedRead)
+            && forbidden.iter().any(|anomaly| is_cycle_of_appends(naive, anomaly));
+        assert_eq!(is_reported, is_broken || is_dirty_g0, "seed {seed}, {model:?}");
     }
+}
+
+/// Whether each edge has a read with the earlier element, and the later one after it or not at all.
+fn is_cycle_of_appends(naive: &Naive<'_>, anomaly: &Anomaly) -> bool {
+    let Anomaly::Cycle { dependencies, .. } = anomaly else { return false };
+    let op = |place: Place| &naive.history[place.transaction].ops[place.op];
+    let position = |read, write| match (op(read), op(write)) {
+        (MicroOp::Read { values, .. }, MicroOp::Write { value, .. }) => {
+            values.iter().position(|it| it == value).unwrap_or(usize::MAX)
+        }
+        _ => usize::MAX,
+    };
+    naive.data_type == DataType::List
+        && dependencies.iter().all(|dependency| match dependency.reason {
+            Reason::WriteWrite { earlier, later, read } => {
+                position(read, earlier) < position(read, later)
+            }
+            _ => false,
+        })
 }
 
 fn note_len(shortest: &mut BTreeMap<CycleKind, usize>, kind: CycleKind, len: usize) {

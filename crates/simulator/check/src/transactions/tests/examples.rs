@@ -20,10 +20,10 @@ const LISTS: &[Example] = &[
     ("rx1 wx1 | rx1", &["future-read"], ReadCommitted, ReadUncommitted),
     ("wx1 rx | rx1", &["internal"], ReadAtomic, ReadCommitted),
     ("rx wx1 | rx wx2", &["lost-update"], CursorStability, ReadCommitted),
-    ("wx1 wy1 | rx1 ry", &["G-single"], ConsistentView, CursorStability),
+    ("wx1 wy1 | rx1 ry", &["G-single"], ConsistentView, ReadCommitted),
     ("wx1 | wy1 | rx1 ry | rx ry1", &["G-nonadjacent"], SnapshotIsolation, ConsistentView),
     ("rx wy1 | ry wx1", &["G2-item"], RepeatableRead, StrongSnapshotIsolation),
-    ("ry wx1 wz1 | rz wx2 wy1", &["no-version-order"], SnapshotIsolation, CursorStability),
+    ("ry wx1 wz1 | rz wx2 wy1", &["no-version-order"], SnapshotIsolation, ReadCommitted),
     ("wx1 ; wx2 | rx21", &["G0-process"], StrongSessionReadUncommitted, Serializable),
     ("rx1 ; wx1", &["G1c-process"], StrongSessionReadCommitted, Serializable),
     ("wx1 ; rx", &["G-single-process"], StrongSessionSnapshotIsolation, Serializable),
@@ -63,7 +63,8 @@ fn each_anomaly_breaks_its_model_and_not_a_weaker_one() {
             let history = history(text);
             assert_eq!(names(&check_as(&history, data_type, broken).forbidden), expected, "{text}");
             let report = check_as(&history, data_type, kept);
-            assert_eq!((report.forbidden, report.doubt), (vec![], None), "{text}");
+            let doubt = (kept == Causal).then_some(Doubt::NoRule(Causal));
+            assert_eq!((report.forbidden, report.doubt), (vec![], doubt), "{text}");
         }
     }
 }

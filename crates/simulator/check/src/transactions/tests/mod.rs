@@ -7,6 +7,7 @@ mod random;
 mod executions;
 mod all_cycles;
 mod databases;
+mod definitions;
 
 use super::{Anomaly, ConsistencyModel, DataType, MicroOp, Outcome, Report, Transaction, check};
 
