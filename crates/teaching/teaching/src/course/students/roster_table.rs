@@ -3,6 +3,8 @@
 use super::headings::{Column, columns_of};
 use super::submitter::is_anonymous;
 use csv_core::{ReadFieldResult, ReaderBuilder};
+use encoding_rs::{WINDOWS_1250, WINDOWS_1252, WINDOWS_1254};
+use faultline_scenario::base::text_encoding::likely_encoding;
 use faultline_scenario::{Error, decode_text};
 use std::collections::BTreeSet;
 
@@ -49,7 +51,7 @@ struct HeadingRow {
 impl Table {
     /// Reads at most `rows_max` rows below the headings.
     pub(super) fn read(bytes: &[u8], rows_max: usize) -> Result<Self, Error> {
-        let text = decode_text(bytes)?;
+        let text = decode(bytes)?;
         let mut table = match HeadingRow::find(&text) {
             Some(found) => Self::below(&found, &text, rows_max),
             None => Self::without_known_headings(&text, rows_max),
@@ -168,6 +170,19 @@ impl HeadingRow {
         }
         best
     }
+}
+
+/// The text of a roster. The detector cannot tell the code pages of Latin alphabets apart by a few
+/// names, but a Polish, Czech or Turkish heading is understood only in its own.
+fn decode(bytes: &[u8]) -> Result<String, Error> {
+    let text = decode_text(bytes)?;
+    if likely_encoding(bytes) != WINDOWS_1252 {
+        return Ok(text);
+    }
+    let [turkish, central] = [WINDOWS_1254, WINDOWS_1250].map(|it| it.decode(bytes).0.into_owned());
+    let rank = |text: &String| HeadingRow::find(text).map(|found| found.rank);
+    // Of equally good readings, the last one is taken.
+    Ok([turkish, central, text].into_iter().max_by_key(rank).unwrap_or_default())
 }
 
 fn looks_like_id(cell: &str) -> bool {
