@@ -210,11 +210,7 @@ pub(crate) fn missing_title(request: &ScenarioRequest) -> String {
 }
 
 async fn load_source(source: &Source, load_swarm_page: LoadSwarmPage) -> LoadOutcome {
-    if matches!(source, Source::Link(text) if link::needs_player(text))
-        && !script_player::load().await
-        // A tour may have brought the player too.
-        && !faultline_scenario::script::has_player()
-    {
+    if matches!(source, Source::Link(text) if link::needs_player(text)) && !has_player().await {
         return LoadOutcome::Unavailable;
     }
     let is_file = match source {
@@ -240,9 +236,8 @@ async fn load_source(source: &Source, load_swarm_page: LoadSwarmPage) -> LoadOut
     {
         scenario = Ok(nearest);
     }
-    if scenario.as_ref().is_ok_and(|it| it.script().is_some()) {
-        // Without the player the run still opens, but a check that fails is not reported.
-        script_player::load().await;
+    if scenario.as_ref().is_ok_and(|it| it.script().is_some()) && !has_player().await {
+        return LoadOutcome::Unavailable;
     }
     if let Ok(scenario) = &scenario
         && !(load_originals(scenario).await && load_views(scenario).await)
@@ -267,6 +262,11 @@ async fn load_source(source: &Source, load_swarm_page: LoadSwarmPage) -> LoadOut
         return LoadOutcome::Unavailable;
     }
     LoadOutcome::Scenario(Box::new(scenario))
+}
+
+/// Loads the player of scripts. If that fails, a tour may have brought it.
+async fn has_player() -> bool {
+    script_player::load().await || faultline_scenario::script::has_player()
 }
 
 /// A link to the start of a playground needs none of the protocol's stories.

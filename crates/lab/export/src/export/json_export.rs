@@ -266,8 +266,8 @@ fn fields_to_json(
     object
 }
 
-/// Adds to the fields of an exported event the key `word`, which is `number` in `echo`: programs
-/// that were written against commit 2356e37d read it.
+/// Adds to the fields of an exported event the key `word`, which is `number` in `echo`. Both are
+/// part of the JSON that programs read.
 fn with_former_keys(protocol: &str, mut fields: Map<String, Json>) -> Map<String, Json> {
     let repeat = |object: &mut Map<String, Json>| {
         let number = object.get("number").cloned();

@@ -145,8 +145,7 @@ impl<'a> Story<'a> {
     /// What the script says about the run after the `last` move so far. `None` if the task is that
     /// of a scenario file.
     pub(super) fn verdict(self, step: usize, last: Time) -> Option<Verdict> {
-        self.timeline.opened_scenario().script()?;
-        let Ok(player) = stored::player() else { return Some(Verdict::Unchecked) };
+        let (_, player) = self.timeline.opened_scenario().script().zip(stored::player().ok())?;
         let (mut checked, inputs) =
             (self.reader.checked.borrow_mut(), self.timeline.inputs_until_now());
         if checked.inputs != inputs {
