@@ -46,7 +46,7 @@ pub enum CliError {
 impl CliError {
     /// An error in the arguments or in a file, in a sentence.
     #[must_use]
-    pub fn bad_input(message: impl Into<String>) -> Self {
+    pub(crate) fn bad_input(message: impl Into<String>) -> Self {
         Self::BadInput(message.into())
     }
 

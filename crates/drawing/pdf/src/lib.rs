@@ -10,7 +10,6 @@ mod stencils;
 mod text;
 
 pub use stencils::{Lettering, Stencils};
-pub use text::BASELINE;
 
 use faultline_lab::drawing::{DASHES, FAINT_OPACITY, Still, Style, Theme, opacity_of};
 use faultline_picture::{Font, Paint, Point, Rect, Shape};

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use yore::code_pages::CP1252;
 
 /// How far the baseline is below the middle of a line, as a share of the font's size.
-pub const BASELINE: f32 = 0.35;
+pub(crate) const BASELINE: f32 = 0.35;
 
 /// Characters that Helvetica lacks, with their codes in another font.
 const OTHER_CHARACTERS: [(Typeface, &str, &[u8]); 5] = [

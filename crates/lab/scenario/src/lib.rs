@@ -31,7 +31,7 @@ pub use guests::diagram;
 pub use scenario::migrations::draft_store::{DraftContent, DraftRow, stored_drafts};
 pub use scenario::migrations::stored_positions::{read_step_keys, write_step_keys};
 pub use scenario::migrations::story_draft::StoryDraft;
-pub use scenario::scoped_network::{OVERRIDES_MAX, ScopedNetwork};
+pub use scenario::scoped_network::ScopedNetwork;
 pub use scenario::staging::Staging;
 pub use scenario::story::pointer::Pointer;
 pub use scenario::story::task::{Goal, Task};

@@ -11,7 +11,7 @@ const EXCERPT_CHARACTERS_MAX: usize = 120;
 /// The codes of errors.
 pub mod error_code {
     /// The receiver has no such operation.
-    pub const NOT_SUPPORTED: u64 = 10;
+    pub(crate) const NOT_SUPPORTED: u64 = 10;
     /// The receiver cannot do it now.
     pub const UNAVAILABLE: u64 = 11;
     /// The key was never written.
@@ -21,7 +21,7 @@ pub mod error_code {
 
     /// Whether the code says that the request has had no effect, and never will.
     #[must_use]
-    pub fn is_definite(code: u64) -> bool {
+    pub(crate) fn is_definite(code: u64) -> bool {
         matches!(code, 1 | 10 | 11 | 12 | 14 | 20 | 21 | 22 | 30)
     }
 }

@@ -19,7 +19,7 @@ use faultline_sim::{EventKind, Record};
 use std::collections::BTreeMap;
 
 /// If a run has more events than this, a shorter span is compared.
-pub const COMPARED_EVENTS_MAX: u32 = 300_000;
+pub(crate) const COMPARED_EVENTS_MAX: u32 = 300_000;
 /// How many differences are told.
 const DIFFERENCES_MAX: usize = 2;
 /// Values that differ by less than this share of the larger one are told last.

@@ -18,9 +18,8 @@ mod random_run_hooks;
 mod random_scenario;
 
 pub use extreme_run::{Extreme, ExtremeRun, Finding};
-pub use fault_mix::{
-    ALL_FAULTS, EARLY_TIMEOUTS, Fault, FaultMix, GRAY_FAILURES, LONG_PARTITIONS, RAPID_FAULTS,
-};
+pub use fault_mix::{ALL_FAULTS, Fault, FaultMix, LONG_PARTITIONS, RAPID_FAULTS};
+pub(crate) use fault_mix::{EARLY_TIMEOUTS, GRAY_FAILURES};
 pub use linearizability_workload::with_clients;
 pub use random_run_hooks::promises_linearizability;
 pub use random_scenario::{RandomClients, random_scenario};

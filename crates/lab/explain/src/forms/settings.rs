@@ -16,7 +16,7 @@ pub use as_text::as_text;
 pub use bandwidth::{bandwidth, bandwidth_input};
 pub use giving_way::resize_partitions;
 pub use interventions::{intervention_count, intervention_settings, without_intervention};
-pub use network::{NetworkSetting, SettingScope, network_parts, with_group, without_part};
+pub use network::{NetworkSetting, SettingScope, network_parts, without_part};
 pub(crate) use network::{network_value, set_network_value};
 pub use scenario_settings::{knob_rows, network_rows, seed_row, set};
 

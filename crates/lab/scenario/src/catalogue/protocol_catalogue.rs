@@ -19,7 +19,7 @@ use wasm_split_helpers::SplitLoaderError;
 pub const PLAYGROUND: &str = "playground";
 
 /// `scene=sandbox` is a newer start, which some protocols have. The older one keeps its run.
-pub const SANDBOX: &str = "sandbox";
+pub(crate) const SANDBOX: &str = "sandbox";
 
 /// All scenes with which a playground may start. `scene=blank` waits for the reader where the
 /// sandbox does not.

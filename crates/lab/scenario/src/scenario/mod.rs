@@ -52,7 +52,7 @@ use std::collections::BTreeMap;
 /// The version of the schema that this program reads and writes; there is no other so far.
 pub const FORMAT: u32 = 1;
 /// The version of the random draws if a scenario names none. See [`RngVersion`].
-pub const RNG: u32 = 1;
+pub(crate) const RNG: u32 = 1;
 /// How many bytes of JSON a scenario may have.
 pub const JSON_BYTES_MAX: usize = 1 << 20;
 /// How many inputs a branch may have.

@@ -20,7 +20,7 @@ use faultline_sim::{GROUP_OVERRIDES_MAX, MessageScope, Override};
 use serde::{Deserialize, Serialize};
 
 /// How many overrides a scenario may have.
-pub const OVERRIDES_MAX: usize = 1_000;
+pub(crate) const OVERRIDES_MAX: usize = 1_000;
 
 /// The settings for a part of the network, or for one node, at the beginning.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]

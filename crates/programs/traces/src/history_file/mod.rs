@@ -10,7 +10,7 @@ mod written;
 
 pub use doubts::Doubt;
 pub(crate) use edn_value::plain;
-pub use pairs::PairEvidence;
+pub(crate) use pairs::PairEvidence;
 
 use crate::text::{CUT_OFF, LeftOut, cleaned, counted, mended_json};
 use faultline_check::{History, HistoryError, HistoryLine, LineKind, Model, OpFunction};
@@ -242,7 +242,7 @@ impl HistoryFile {
 
     /// Whether a `cas` failed without an error, so that [`FailedCas`] matters.
     #[must_use]
-    pub fn has_failed_cas(&self) -> bool {
+    pub(crate) fn has_failed_cas(&self) -> bool {
         completions(&self.entries).into_iter().any(|(call, end)| {
             let is_mismatch = self.entries[end].details.is_mismatch;
             let (call, end) = (&self.entries[call].content, &self.entries[end].content);
@@ -255,7 +255,7 @@ impl HistoryFile {
 
     /// Whether the entry with this number says that a read returned `null`.
     #[must_use]
-    pub fn reads_null_at(&self, number: u32, meaning: &Interpretation) -> bool {
+    pub(crate) fn reads_null_at(&self, number: u32, meaning: &Interpretation) -> bool {
         completions(&self.entries).into_iter().any(|(call, end)| {
             let (call, end) = (&self.entries[call].content, &self.entries[end]);
             let is_null = |value: &Value| match meaning.pairs_have_keys {
@@ -270,7 +270,7 @@ impl HistoryFile {
 
     /// What speaks for values that are pairs `[key value]`.
     #[must_use]
-    pub fn pair_evidence(&self) -> PairEvidence {
+    pub(crate) fn pair_evidence(&self) -> PairEvidence {
         pairs::evidence(&self.entries)
     }
 

@@ -8,7 +8,7 @@ use std::borrow::Cow;
 
 /// What speaks for values that are pairs `[key value]`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum PairEvidence {
+pub(crate) enum PairEvidence {
     /// Nothing: there are other values, or keys in a field of their own.
     None,
     /// All values are lists of two, but no read is called with one, as it would be to name its key.

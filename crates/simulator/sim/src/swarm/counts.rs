@@ -7,7 +7,7 @@ use std::cmp::Ordering;
 /// ([`super::StopReason::SliceLimit`]).
 pub const SLICES_MAX: usize = 100_000;
 /// How many roles are counted.
-pub const ROLES_MAX: usize = 8;
+pub(crate) const ROLES_MAX: usize = 8;
 /// How many kinds of messages are counted.
 pub const KINDS_MAX: usize = 32;
 

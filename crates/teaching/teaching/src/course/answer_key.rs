@@ -12,7 +12,7 @@ use faultline_sim::Progress;
 /// may have as many as the replay of a solution.
 pub const KEY_EVENTS_MAX: u32 = 10_000_000;
 /// The same for its swarms, in messages and timers, and in nodes for each slice.
-pub const KEY_SWARM_EVENTS_MAX: u64 = 500_000_000;
+pub(crate) const KEY_SWARM_EVENTS_MAX: u64 = 500_000_000;
 /// How many of those are played before the budget is looked at.
 const SWARM_EVENTS_AT_ONCE: u64 = 100_000;
 

@@ -12,7 +12,7 @@ use serde::Serialize;
 /// How many events the replay of one solution may have, with those of its story.
 pub const TASK_EVENTS_MAX: u32 = 1_000_000;
 /// How many events all replays of one receipt may have.
-pub const RECEIPT_EVENTS_MAX: u32 = 4_000_000;
+pub(crate) const RECEIPT_EVENTS_MAX: u32 = 4_000_000;
 
 /// The grade of a receipt.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]

@@ -12,7 +12,7 @@ use serde::Serialize;
 use std::collections::BTreeMap;
 
 /// How many files are graded together.
-pub const RECEIPTS_MAX: usize = 10_000;
+pub(crate) const RECEIPTS_MAX: usize = 10_000;
 /// How many other students a note names.
 const NAMED_MAX: usize = 3;
 

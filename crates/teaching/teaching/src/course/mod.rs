@@ -39,15 +39,15 @@ mod writing;
 #[cfg(test)]
 mod library_tests;
 
-pub use answer_key::{KEY_EVENTS_MAX, KEY_SWARM_EVENTS_MAX};
+pub use answer_key::KEY_EVENTS_MAX;
 pub use assignment::{
     Assignment, AssignmentCheck, AssignmentSpec, ProgramGrade, RunGrade, RunOutcome, RunSpec,
 };
 pub use compact::COMPACT_CHARS_MAX;
 pub use faultline_session::results::Solution;
 pub use file::{CourseFile, FileKind, ready_courses};
-pub use grade::{Grade, ItemGrade, RECEIPT_EVENTS_MAX, ReceiptFile, TASK_EVENTS_MAX};
-pub use gradebook::{Gradebook, GradedFile, RECEIPTS_MAX, RefusedFile, is_ignored_file};
+pub use grade::{Grade, ItemGrade, ReceiptFile, TASK_EVENTS_MAX};
+pub use gradebook::{Gradebook, GradedFile, RefusedFile, is_ignored_file};
 pub use gradescope::gradescope_ids;
 pub use item::{Item, ItemKind};
 pub use mode::Mode;
@@ -55,7 +55,7 @@ pub use problem_answers::ProblemGrade;
 pub use programs::CheckedProgram;
 pub use progress::Progress;
 pub use receipt::{NAME_CHARS_MAX, Receipt};
-pub use record::SOLUTION_INPUTS_MAX;
+pub(crate) use record::SOLUTION_INPUTS_MAX;
 pub use report::{Attempt, ClassReport, Mistake, ReportRow, StudentWork};
 pub use scorm::scorm_package;
 pub use standing::{ItemStanding, Standing};

@@ -102,7 +102,7 @@ impl Receipt {
 
     /// The title that its course had.
     #[must_use]
-    pub fn course_title(&self) -> &str {
+    pub(crate) fn course_title(&self) -> &str {
         &self.title
     }
 

@@ -14,7 +14,7 @@ use serde_json::Value;
 use std::collections::BTreeMap;
 
 /// How many interventions of a solution are kept and replayed.
-pub const SOLUTION_INPUTS_MAX: usize = 1_000;
+pub(crate) const SOLUTION_INPUTS_MAX: usize = 1_000;
 
 /// Answers and solutions stand under the digests of an [`Outline`]. Those of other editions of the
 /// story stay beside them.

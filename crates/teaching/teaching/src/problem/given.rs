@@ -95,13 +95,13 @@ impl Cell {
     }
 
     /// A box in the colour that pictures give to this term, ballot or version.
-    pub fn hued(text: impl ToString, hue: u64) -> Self {
+    pub(crate) fn hued(text: impl ToString, hue: u64) -> Self {
         Self { text: text.to_string(), colour: Some(Colour::Hue((hue % 6) as u8)) }
     }
 
     /// A value such as `blue`, in the colour that it names.
     #[must_use]
-    pub fn named_colour(value: &str) -> Self {
+    pub(crate) fn named_colour(value: &str) -> Self {
         let named = (0..).zip(COLOUR_NAMES).find(|(_, name)| *name == value);
         Self {
             text: faultline_scenario::words::data(value),

@@ -108,7 +108,7 @@ pub const RAPID_FAULTS: FaultMix = FaultMix {
 /// Mostly timers that run out before their time, and the next fault comes before a message has
 /// arrived. So another node starts an election, or a ballot, while the last one is known on only
 /// one side of a partition, and then the partition changes.
-pub const EARLY_TIMEOUTS: FaultMix = FaultMix {
+pub(crate) const EARLY_TIMEOUTS: FaultMix = FaultMix {
     gap: SpanRange { min: Span::millis(1), max: Span::millis(10) },
     duration: SpanRange { min: Span::millis(10), max: Span::millis(120) },
     weights: &[
@@ -137,7 +137,7 @@ pub const LONG_PARTITIONS: FaultMix = FaultMix {
 
 /// Gray failures: one link, one node or one disk is bad, and no other node notices it at first
 /// (Huang and others, "Gray failure: the Achilles' heel of cloud-scale systems", 2017).
-pub const GRAY_FAILURES: FaultMix = FaultMix {
+pub(crate) const GRAY_FAILURES: FaultMix = FaultMix {
     gap: SpanRange { min: Span::millis(20), max: Span::millis(200) },
     duration: SpanRange { min: Span::millis(100), max: Span::millis(1_500) },
     weights: &[

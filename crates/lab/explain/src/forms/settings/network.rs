@@ -197,7 +197,7 @@ pub fn network_parts(session: &Session) -> Vec<(SettingScope, String)> {
 ///
 /// # Errors
 /// If these are no nodes or all, or if there are too many groups already.
-pub fn with_group(session: &Session, group: &[NodeId]) -> Result<Scenario, Error> {
+pub(crate) fn with_group(session: &Session, group: &[NodeId]) -> Result<Scenario, Error> {
     let mut scenario = scenario_of_branch(session);
     let count = u32::try_from(session.timeline().nodes()).unwrap_or(u32::MAX);
     let others = (0..count).map(NodeId).filter(|node| !group.contains(node)).collect();

@@ -28,7 +28,7 @@ use faultline_scenario::{Error, OpenView, Question, Scenario};
 pub const STYLES: &str = include_str!("handout.css");
 
 /// How many bytes of pictures and texts a handout has at most.
-pub const HANDOUT_BYTES_MAX: usize = 64 << 20;
+pub(crate) const HANDOUT_BYTES_MAX: usize = 64 << 20;
 
 /// The size of a picture: the smallest texts can be read on paper, and two steps fit a page.
 const PICTURE_SIZE: Point = Point::new(860.0, 480.0);

@@ -33,7 +33,7 @@ pub struct Pointer {
 impl Pointer {
     /// Points at these nodes, unless there are none or too many.
     #[must_use]
-    pub fn at_nodes(nodes: &[faultline_kernel::NodeId]) -> Option<Self> {
+    pub(crate) fn at_nodes(nodes: &[faultline_kernel::NodeId]) -> Option<Self> {
         let on = nodes.iter().map(ToString::to_string).collect();
         (1..=TARGETS_MAX).contains(&nodes.len()).then_some(Self {
             on,

@@ -8,7 +8,7 @@ use faultline_scenario::words::{self, say, span, word};
 
 /// What a task can ask for, each with a text.
 #[must_use]
-pub fn possible_goals(timeline: &Timeline) -> Vec<(String, Goal)> {
+pub(crate) fn possible_goals(timeline: &Timeline) -> Vec<(String, Goal)> {
     let about = timeline.about();
     let waiting = Goal { waiting_us: Some(Time(1_000_000)), all_up: true, ..Goal::default() };
     let mut goals = vec![waiting];
@@ -28,7 +28,7 @@ pub fn possible_goals(timeline: &Timeline) -> Vec<(String, Goal)> {
 
 /// The goal of a task, in words.
 #[must_use]
-pub fn goal_text(timeline: &Timeline, goal: &Goal) -> String {
+pub(crate) fn goal_text(timeline: &Timeline, goal: &Goal) -> String {
     let about = timeline.about();
     let mut texts = Vec::new();
     if let Some(property) = &goal.broken {

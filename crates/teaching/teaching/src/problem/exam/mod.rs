@@ -39,7 +39,7 @@ pub enum Paper {
 
 impl Exam {
     /// How many versions an exam can have.
-    pub const VERSIONS_MAX: usize = 100;
+    pub(crate) const VERSIONS_MAX: usize = 100;
     /// How many problems each version can have.
     pub const PROBLEMS_MAX: usize = 30;
     /// How many characters the title and the code can have.
