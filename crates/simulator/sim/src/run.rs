@@ -39,7 +39,7 @@ pub enum Progress {
 
 impl Run {
     /// The maximum number of events of a run.
-    pub const EVENTS_MAX: u32 = 10_000_000;
+    pub(crate) const EVENTS_MAX: u32 = 10_000_000;
 
     /// A run at its start. Interventions act in the order of the list.
     #[must_use]

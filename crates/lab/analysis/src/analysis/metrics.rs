@@ -18,7 +18,8 @@ pub use metric_descriptions::metrics;
 pub use over_time::{MetricOverTime, over_time, shown_over_time};
 pub use rounding::rounded;
 pub use run_key::run_key;
-pub use telling::{TellingMetric, decision_metrics, named_metrics, settling_time, telling_metrics};
+pub(crate) use telling::settling_time;
+pub use telling::{TellingMetric, decision_metrics, named_metrics, telling_metrics};
 
 use faultline_kernel::{Audience, MetricDefinition, NodeId, Span, Time, Value};
 use faultline_scenario::base::spread_metrics::SpreadMetric;

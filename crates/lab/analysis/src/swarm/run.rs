@@ -148,13 +148,13 @@ impl SwarmRun {
 
     /// How time passes.
     #[must_use]
-    pub fn time_model(&self) -> TimeModel {
+    pub(crate) fn time_model(&self) -> TimeModel {
         self.time_model
     }
 
     /// The length of a slice.
     #[must_use]
-    pub fn slice_length(&self) -> Span {
+    pub(crate) fn slice_length(&self) -> Span {
         self.slice_length
     }
 

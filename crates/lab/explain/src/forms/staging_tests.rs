@@ -122,10 +122,8 @@ fn forms_call_nodes_by_their_names() {
     let mut scenario = staged();
     scenario.remove_descriptions();
     scenario.staging.names.extend((1..=5).map(|it| (format!("n{it}"), format!("T{it}"))));
-    let mut session = Session::open(scenario).expect("it is sound");
-    session.apply(Command::RunTo(Time(400_000))).expect("it can be played");
-    while session.work(100_000) {}
-    let apart =
-        settings::with_group(&session, &[NodeId(1)]).and_then(Session::open).expect("it is sound");
+    let part = r#"{ "groups": [["n2"], ["n1", "n3", "n4", "n5"]], "latency_us": [40000, 50000] }"#;
+    scenario.network.overrides.push(serde_json::from_str(part).expect("it is a part of a network"));
+    let apart = Session::open(scenario).expect("it is sound");
     assert_eq!(settings::network_parts(&apart)[0].1, "T2 | T1, T3, T4, T5");
 }

@@ -13,7 +13,7 @@ pub mod panels_and_rows;
 pub mod read_json;
 pub(crate) mod scene;
 pub mod spread_metrics;
-pub mod text_encoding;
+pub(crate) mod text_encoding;
 pub(crate) mod truncate;
 pub mod typography;
 pub(crate) mod unknown_names;

@@ -52,8 +52,8 @@ mod cycle_schedule;
 mod cycle_cx;
 mod node_bits;
 
-pub use counts::{KINDS_MAX, SLICES_MAX, SliceCounts};
 pub(crate) use counts::ROLES_MAX;
+pub use counts::{KINDS_MAX, SLICES_MAX, SliceCounts};
 
 use crate::client_state::names_clients;
 use crate::dyn_protocol::ErasedValue;

@@ -85,7 +85,7 @@ const TOUR_POINTS: usize = 10;
 /// How many characters the title of a course may have.
 pub const TITLE_CHARS_MAX: usize = 200;
 /// How many characters the summary of a course, or the note of an item, may have.
-pub const TEXT_CHARS_MAX: usize = 2_000;
+pub(crate) const TEXT_CHARS_MAX: usize = 2_000;
 /// How many characters the link of a course may have. Links are read up to a few more.
 pub const LINK_CHARS_MAX: usize = 60_000;
 

@@ -90,7 +90,7 @@ pub fn decision_metrics(protocol: &str) -> Vec<TellingMetric> {
 
 /// How long a protocol usually needs until the result of an action can be measured.
 #[must_use]
-pub fn settling_time(protocol: &str) -> Span {
+pub(crate) fn settling_time(protocol: &str) -> Span {
     Span::millis(1_000 * line_of(protocol).0.parse::<u64>().expect("the table has whole seconds"))
 }
 

@@ -176,11 +176,6 @@ pub(crate) fn set_network_value(
     network.overrides[place] = own;
 }
 
-/// A group of nodes that is far from the others: the latency of its messages at first, and how many
-/// times longer than others they take at least.
-const FAR_US: [u64; 2] = [40_000, 50_000];
-const FAR_TIMES: u64 = 3;
-
 /// The parts of the network that have settings of their own, with their names.
 #[must_use]
 pub fn network_parts(session: &Session) -> Vec<(SettingScope, String)> {
@@ -191,26 +186,6 @@ pub fn network_parts(session: &Session) -> Vec<(SettingScope, String)> {
         name_of(&part, timeline.names())
     };
     parts.map(|(place, part)| (scope_of(part, place), name(part.clone()))).collect()
-}
-
-/// The same run in which these nodes are far from all others, as in a data centre of their own.
-///
-/// # Errors
-/// If these are no nodes or all, or if there are too many groups already.
-pub(crate) fn with_group(session: &Session, group: &[NodeId]) -> Result<Scenario, Error> {
-    let mut scenario = scenario_of_branch(session);
-    let count = u32::try_from(session.timeline().nodes()).unwrap_or(u32::MAX);
-    let others = (0..count).map(NodeId).filter(|node| !group.contains(node)).collect();
-    let groups = Some(vec![group.to_vec(), others]);
-    let [min, max] = scenario.network.latency_us;
-    let far = [FAR_US[0].max(FAR_TIMES * min), FAR_US[1].max(FAR_TIMES * max)];
-    scenario.network.overrides.retain(|part| part.groups != groups);
-    scenario.network.overrides.push(ScopedNetwork {
-        groups,
-        latency_us: Some(far),
-        ..ScopedNetwork::default()
-    });
-    scenario.adapt_to_settings().map(|()| scenario)
 }
 
 /// The same run in which this part of the network is like the rest of it.

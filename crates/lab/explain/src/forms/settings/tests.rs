@@ -1,4 +1,4 @@
-use super::network::{network_parts, with_group, without_part};
+use super::network::{network_parts, without_part};
 use super::*;
 use faultline_kernel::NodeId;
 use faultline_scenario::Input;
@@ -107,8 +107,9 @@ fn a_link_or_a_node_can_be_slow_alone_and_ranges_give_way() {
 
 #[test]
 fn nodes_in_another_data_centre_are_far_away_until_they_are_not() {
-    let session = session();
-    let far = with_group(&session, &[NodeId(3), NodeId(4)]).expect("three others are left");
+    let mut far = saved::scenario(session().timeline());
+    let part = r#"{ "groups": [["n4", "n5"], ["n1", "n2", "n3"]], "latency_us": [40000, 50000] }"#;
+    far.network.overrides.push(serde_json::from_str(part).expect("it is a part of a network"));
     let mut session = Session::open(far).expect("it is valid");
     let [(part, name)] = &network_parts(&session)[..] else { panic!("one part is different") };
     assert_eq!(name, "n4, n5 | n1, n2, n3");
@@ -118,9 +119,6 @@ fn nodes_in_another_data_centre_are_far_away_until_they_are_not() {
     assert_eq!(slower.network.overrides[0].latency_us, Some([40_000, 90_000]));
     session = Session::open(slower).expect("it is valid");
     assert!(without_part(&session, *part).expect("it is valid").network.overrides.is_empty());
-    let all: Vec<NodeId> = (0..5).map(NodeId).collect();
-    assert!(with_group(&session, &all).is_err(), "nothing is left on the other side");
-    assert!(with_group(&session, &[]).is_err());
 }
 
 #[test]

@@ -166,7 +166,7 @@ impl AssignmentSpec {
 
 impl RunSpec {
     /// How many points a run may be worth.
-    pub const POINTS_MAX: usize = 100;
+    pub(crate) const POINTS_MAX: usize = 100;
     /// How many faults it may have.
     pub const INPUTS_MAX: usize = 100;
 

@@ -4,8 +4,7 @@ use super::headings::{Column, columns_of};
 use super::submitter::is_anonymous;
 use csv_core::{ReadFieldResult, ReaderBuilder};
 use encoding_rs::{WINDOWS_1250, WINDOWS_1252, WINDOWS_1254};
-use faultline_scenario::base::text_encoding::likely_encoding;
-use faultline_scenario::{Error, decode_text};
+use faultline_scenario::{Error, decode_text, likely_encoding};
 use std::collections::BTreeSet;
 
 /// How many rows may come before the one that names the columns.

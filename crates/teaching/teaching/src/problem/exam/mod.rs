@@ -43,7 +43,7 @@ impl Exam {
     /// How many problems each version can have.
     pub const PROBLEMS_MAX: usize = 30;
     /// How many characters the title and the code can have.
-    pub const TEXT_CHARS_MAX: usize = 200;
+    pub(crate) const TEXT_CHARS_MAX: usize = 200;
     /// The style sheet that [`Self::body`] needs after that of a handout.
     pub const STYLES: &str = include_str!("exam.css");
 
