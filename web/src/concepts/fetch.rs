@@ -47,7 +47,7 @@ pub(super) fn region_link(region: &Region) -> String {
     link(&[REGION, &region.id].concat())
 }
 
-/// Fetches what a place shows. See [`super::fetch`].
+/// Fetches what a place shows. See [`super::fetch()`].
 pub(super) async fn fetch(place: ConceptsPage) -> Fetched {
     static PREPARE: Once = Once::new();
     PREPARE.call_once(|| {

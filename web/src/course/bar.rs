@@ -17,7 +17,7 @@ use yew::prelude::*;
 /// With more items their marks would be too small to tell apart.
 const MARKS_MAX: usize = 24;
 
-/// See [`super::bar`].
+/// See [`super::bar()`].
 pub(super) fn view(send: &Callback<UserAction>) -> Html {
     let Some(Visit { screen, .. }) = Visit::latest() else { return Html::default() };
     match (course_place::open(), screen) {

@@ -4,8 +4,10 @@
 use serde::{Deserialize, Serialize};
 
 /// How many regions stand in a row of the map.
+#[cfg(feature = "files")]
 pub(crate) const REGIONS_IN_A_ROW: usize = 3;
 /// The width and the height of a cell of a region's grid, in pixels.
+#[cfg(feature = "files")]
 pub(crate) const CELL: [usize; 2] = [200, 66];
 /// The space between a box and the edges of its cell.
 pub const MARGIN: [usize; 2] = [22, 7];

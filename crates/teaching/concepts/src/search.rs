@@ -60,7 +60,7 @@ impl SearchTexts {
     }
 }
 
-/// Something that can be found. All its parts are in the form that [`words`] gives.
+/// Something that can be found. All its parts are in the form that `words` gives.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Searchable {
     title: String,

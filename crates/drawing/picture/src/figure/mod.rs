@@ -13,7 +13,7 @@ pub trait Drawn {
     /// The height without which it is not drawn. It changes only when nodes join or leave.
     fn height_min(&self, run: &ShownRun<'_>) -> f32;
 
-    /// Draws it in an area of its own. A mark for [`Subject::Figure`] has been begun.
+    /// Draws it in an area of its own. A mark for `Subject::Figure` has been begun.
     fn draw(&self, canvas: &mut Canvas, run: &ShownRun<'_>, area: Rect);
 
     /// Draws it as the whole stage, with the nodes in it. `None` if it cannot, with nothing drawn.

@@ -36,7 +36,7 @@ pub type Values = BTreeMap<String, Option<f64>>;
 pub struct Differences {
     /// Both were measured from their start to this time.
     pub until: Time,
-    /// Whether that is earlier than intended, because of [`COMPARED_EVENTS_MAX`].
+    /// Whether that is earlier than intended, because of `COMPARED_EVENTS_MAX`.
     pub is_shortened: bool,
     /// Sentences about the decisions that only one run has, and then such as “1 election instead
     /// of 6.”

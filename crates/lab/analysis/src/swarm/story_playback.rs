@@ -68,7 +68,7 @@ impl SwarmSession {
         Reading { story: &self.story, reached: played.min(unchanged) }
     }
 
-    /// Which answer is right, once [`Self::reading`] has reached the moment that decides it.
+    /// Which answer is right, once `reading` has reached the moment that decides it.
     pub fn right_answer(&self, question: &Question) -> usize {
         self.run.right_answer(&self.known, question)
     }

@@ -44,7 +44,7 @@ pub struct Staging {
     pub known_as: String,
     /// The script that the scenario was made from, if any. It also checks the goals of tasks.
     pub script: String,
-    /// Some of [`HIDDEN_PARTS`], which are left out where no step decides. Files do not have it.
+    /// Some of `HIDDEN_PARTS`, which are left out where no step decides. Files do not have it.
     pub hide: Vec<String>,
     /// Whether a tour tells the story, whose steps show no past messages but those that they name.
     /// Files do not have it.

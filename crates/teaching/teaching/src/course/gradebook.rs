@@ -80,7 +80,7 @@ pub fn is_ignored_file(path: &str) -> bool {
 
 impl Gradebook {
     /// Plays the stories of a course, to learn the right answers. It plays
-    /// [`super::KEY_EVENTS_MAX`] and [`super::KEY_SWARM_EVENTS_MAX`] events at most.
+    /// [`super::KEY_EVENTS_MAX`] and `KEY_SWARM_EVENTS_MAX` events at most.
     ///
     /// # Errors
     /// If one of [its protocols](Course::protocols) is not loaded, or it has an exercise and
@@ -141,7 +141,7 @@ impl Gradebook {
     }
 
     /// Grades the receipt in a file, or adds the file to those that are [refused](Self::refused).
-    /// It plays [`super::RECEIPT_EVENTS_MAX`] events at most, and the check of each exercise.
+    /// It plays `RECEIPT_EVENTS_MAX` events at most, and the check of each exercise.
     pub fn add(&mut self, file: &str, bytes: &[u8]) {
         self.add_graded(self.grade(file, bytes));
     }

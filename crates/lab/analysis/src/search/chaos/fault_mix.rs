@@ -70,7 +70,7 @@ impl FaultMix {
     }
 }
 
-/// Every kind of fault that existed before [`GRAY_FAILURES`], at a moderate rate.
+/// Every kind of fault that existed before `GRAY_FAILURES`, at a moderate rate.
 pub const ALL_FAULTS: FaultMix = FaultMix {
     gap: SpanRange { min: Span::millis(5), max: Span::millis(150) },
     duration: SpanRange { min: Span::millis(10), max: Span::millis(700) },

@@ -99,7 +99,7 @@ impl<'a> Story<'a> {
         }
     }
 
-    /// Which answer is right, once [`Self::reading`] has reached the moment that decides it.
+    /// Which answer is right, once `reading` has reached the moment that decides it.
     pub fn right_answer(self, question: &Question) -> usize {
         let trunk = &self.timeline.branch_runs()[0].play;
         question.right_answer(|expected| {
