@@ -2,8 +2,9 @@
 // its place.
 //
 // For the program it does what `wasm-opt --low-memory-unused -ocimfs=30 --generate-global-effects
-// -Oz` does, and for most chunks a part of that. Binaryen is itself WebAssembly here, and
-// compiling it takes Node longer than optimising a chunk: so one process takes many files.
+// -Oz --flatten --rereloop -Oz -Oz` does, and for the chunks a part of that. Binaryen is itself
+// WebAssembly here, and compiling it takes Node longer than optimising a chunk: so one process
+// takes many files.
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";
@@ -56,6 +57,14 @@ function optimise(file) {
   } else {
     module.runPasses(CHUNK_PASSES);
   }
+  if (file.endsWith("_bg.wasm")) {
+    // Builds the control flow anew, which lets the optimiser find more.
+    module.runPasses(["flatten", "rereloop"]);
+    module.optimize();
+    module.optimize();
+  }
+  // The instances of a generic function become neighbours, and so compress better.
+  module.runPasses(["reorder-functions-by-name"]);
   if (!module.validate()) throw new Error(`${file} is not valid`);
   writeFileSync(file, module.emitBinary());
   module.dispose();
