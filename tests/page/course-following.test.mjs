@@ -97,7 +97,9 @@ slowTest("two tabs add to the progress, and a file takes it to another browser",
   await second.page.getByText("2 of 3 done · 2 of 3 points").waitFor();
   const read = () => localStorage.getItem("faultline-visited-concepts") === "raft";
   await second.page.waitForFunction(read);
-  await button(second.page, "Start again").click();
+  // The second click lands where the confirmation appears.
+  await button(second.page, "Start again").dblclick();
+  await second.page.getByText("2 of 3 done · 2 of 3 points").waitFor();
   await button(second.page, "Forget my answers in this course").click();
   await second.page.getByText("0 of 3 done · 0 of 3 points").waitFor();
   assert.deepEqual([...pageErrors, ...second.pageErrors], []);

@@ -83,7 +83,7 @@ test("what a full storage refuses stays in the tab, and the browser asks", async
   await button(page, "Create").click();
   for (const title of ["Mine", "Raft"]) {
     assert.equal(await asks(page), true);
-    await button(page, new RegExp(`^Delete: ${title}`)).click();
+    await button(page, new RegExp(`^Delete: ${title}`)).dblclick();
     await button(page, new RegExp(`^Delete for good: ${title}`)).click();
   }
   assert.equal(await asks(page), false);

@@ -75,7 +75,8 @@ fn view_entry(link: &Scope<CodePanel>, id: &str, entry: &Entry, is_open: bool, a
             if is_open {
                 <small>{ words::plain("page-code-is-open") }</small>
             } else {
-                <button type="button" class="small-button" onclick={onclick(Msg::Delete)}
+                <button type="button" class={classes!("small-button", asks.then_some("delete"))}
+                    onclick={onclick(Msg::Delete)}
                     aria-label={[&delete, ": ", &name].concat()}>{ &delete }</button>
             }
         </li>
