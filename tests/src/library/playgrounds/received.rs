@@ -86,6 +86,21 @@ fn a_link_tells_its_senders_actions_and_only_the_readers_own_are_yours() {
 }
 
 #[test]
+fn the_result_of_a_link_comes_after_its_last_action() {
+    let mut sender = open(&library_scenario("raft", SCENE).expect("it is there"));
+    wait(&mut sender, 300);
+    let write = buttons_at(&sender, N1).remove(0).input;
+    act(&mut sender, write, 200);
+    assert!(journal(&sender).contains("n1 commits your write"), "{}", journal(&sender));
+    act(&mut sender, Input::Crash { node: N1 }, 800);
+    let (mut session, mut display) = receive(&saved::scenario_for_link(sender.timeline()));
+    let narration = Follower::default().follow(&mut session, &mut display).expect("it has one");
+    let told = gist(&session, &display, &narration).expect("it waits at its moment");
+    assert!(told.actions.ends_with("n1 crashes."), "{told:?}");
+    assert!(told.result.contains("leader") && !told.result.contains("n1"), "{told:?}");
+}
+
+#[test]
 fn actions_that_are_played_back_each_get_a_subtitle() {
     let (mut session, mut display) = receive(&saved::scenario_for_link(lost_write().timeline()));
     let mut follower = Follower::default();

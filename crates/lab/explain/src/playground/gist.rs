@@ -24,7 +24,7 @@ pub struct Gist {
     pub title: String,
     /// What was done, in the third person.
     pub actions: String,
-    /// The most important decision since then, or the trouble that lasts.
+    /// The most important decision since the last of them, or the trouble that lasts.
     pub result: String,
     /// The reason for that, and any success that has followed. It may be empty.
     pub reason: String,
@@ -67,7 +67,8 @@ pub fn gist(session: &Session, display: &DisplayState, narration: &Narration) ->
     let events = first_own_event(session)..now.events;
     let lines = narration.journal.iter().filter(|line| events.contains(&line.event));
     let actions = Vec::from_iter(lines.clone().filter(|line| line.is_action));
-    let since = actions.first().map_or(0, |line| line.event);
+    // The result is told after all actions, so it must not be older than any of them.
+    let since = actions.last().map_or(0, |line| line.event);
     let outcomes = lines.filter(|line| !line.is_action && line.event > since);
     let outcome = outcomes.clone().max_by_key(|line| (line.weight, line.icon != JournalIcon::Step));
     let is_trouble = |tone| tone == Tone::Broken || tone == Tone::Trouble && !is_setback(outcome);
