@@ -97,7 +97,7 @@ fn the_result_of_a_link_comes_after_its_last_action() {
     let narration = Follower::default().follow(&mut session, &mut display).expect("it has one");
     let told = gist(&session, &display, &narration).expect("it waits at its moment");
     assert!(told.actions.ends_with("n1 crashes."), "{told:?}");
-    assert!(told.result.contains("leader") && !told.result.contains("n1"), "{told:?}");
+    assert!(told.result.contains("wins the election") && !told.result.contains("n1"), "{told:?}");
 }
 
 #[test]

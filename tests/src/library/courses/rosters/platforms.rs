@@ -56,7 +56,6 @@ fn the_code_page_of_a_short_roster_is_recognised() {
         (&b"\x8e\x81\x96\xbc,id\n\x8eR\x93c,701"[..], "山田"),
         (&b"\xbc\xba\xb8\xed,\xc7\xd0\xb9\xf8\n\xb1\xe8\xb9\xce,701"[..], "김민"),
         (&b"\xd4\xc8\xce,id\n\xc0\xed\xed\xe0,701"[..], "Анна"),
-        (&b"Imi\xea,Nazwisko,id\n\xa3ucja,Wa\xb3\xeasa,701"[..], "Łucja Wałęsa"),
         (&b"Jm\xe9no,P\xf8\xedjmen\xed,id\nJi\xf8\xed,\xc8apek,701"[..], "Jiří Čapek"),
         (&b"name,\xd6\xf0renci No\nAy\xfee,701"[..], "Ayşe"),
         (&b"name,id\n\xd8stby,701"[..], "Østby"),

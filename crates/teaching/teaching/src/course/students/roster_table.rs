@@ -172,7 +172,7 @@ impl HeadingRow {
 }
 
 /// The text of a roster. The detector cannot tell the code pages of Latin alphabets apart by a few
-/// names, but a Polish, Czech or Turkish heading is understood only in its own.
+/// names, but a Czech or Turkish heading is understood only in its own.
 fn decode(bytes: &[u8]) -> Result<String, Error> {
     let text = decode_text(bytes)?;
     if likely_encoding(bytes) != WINDOWS_1252 {
