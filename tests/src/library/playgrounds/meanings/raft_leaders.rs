@@ -5,6 +5,7 @@ use super::{Check, Verdict};
 use faultline_kernel::{NodeId, Value, require};
 use faultline_protocols::raft::{Command, Key, Node, Raft, Request, Role, ServerSet};
 use faultline_sim::{Condition, EventKind, Input};
+use std::collections::BTreeSet;
 
 pub(super) const CHECKS: &[Check] = &[
     ("no-leader", |said| no_leader(said, |servers| servers / 2 + 1)),
@@ -167,8 +168,10 @@ fn vote_is_split(said: &Said<'_>) -> Verdict {
             "votes" => vote.value("candidate") == candidate.into(),
             _ => vote.node == candidate,
         };
-        let count = votes.iter().filter(|vote| in_term(vote)).filter(is_for).count();
-        require(count < said.count("needed"), "a candidate has enough votes")?;
+        // A candidate that has lost its disk can stand in the same term again, with the same vote.
+        let own = votes.iter().filter(|vote| in_term(vote)).filter(is_for);
+        let voters = BTreeSet::from_iter(own.map(|vote| vote.node));
+        require(voters.len() < said.count("needed"), "a candidate has enough votes")?;
     }
     let victories = [said.notes(&["leads"]), said.future(600).notes(&["leads"])].concat();
     require(!victories.iter().any(in_term), "the term has a leader")
