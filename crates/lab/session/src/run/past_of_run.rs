@@ -158,6 +158,17 @@ impl Past for PastOfRun<'_> {
         self.latest(EventKind::Input, &[0]).into_iter().filter_map(crash).collect()
     }
 
+    fn crashed_while_writing(&self, node: NodeId, time: Time) -> bool {
+        let run = &self.play.run;
+        let is_crash = |(_, record): &(u32, &Record)| {
+            let input = run.inputs().get(record.other as usize).map(|it| &it.input);
+            record.time == time && matches!(input, Some(Input::Crash { node: it }) if *it == node)
+        };
+        let crash = self.latest(EventKind::Input, &[0]).into_iter().find(is_crash);
+        crash.and_then(|(event, _)| run.with_world_at(event, u32::MAX, |it| it.writing(node)))
+            == Some(true)
+    }
+
     fn requests(&self) -> Vec<PastRequest> {
         let log = self.play.run.log();
         // The number of each request, with the event of its last try.

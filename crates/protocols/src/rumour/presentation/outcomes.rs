@@ -39,8 +39,9 @@ pub(crate) fn outcomes(now: &Now<'_>) -> Vec<Sentence> {
             && is_before(*time)
         {
             if let Fault::Crash(node) = *fault {
-                let knows = has_saved(now, node, &notes[index..], later)
-                    .unwrap_or(sites[node.index()].knows);
+                let knows = has_saved(now, node, &notes[index..], later).unwrap_or_else(|| {
+                    sites[node.index()].knows && !now.past.crashed_while_writing(node, *time)
+                });
                 sites[node.index()] = Site { knows, spreads: false, is_down: true };
             } else if let Fault::LostDisk(node) = *fault {
                 sites[node.index()].knows = false;

@@ -105,6 +105,12 @@ pub trait Past {
     /// When which node crashed.
     fn crashes(&self) -> Vec<(Time, NodeId)>;
 
+    /// Whether a node's disk was still writing when the node crashed at this time. It is found by a
+    /// replay, so ask only if nothing else tells.
+    fn crashed_while_writing(&self, _node: NodeId, _time: Time) -> bool {
+        false
+    }
+
     /// The requests of clients.
     fn requests(&self) -> Vec<PastRequest>;
 

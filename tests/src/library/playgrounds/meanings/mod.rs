@@ -37,6 +37,8 @@ struct Subject {
     checks: &'static [&'static [Check]],
     /// The values from which the knobs other than switches are drawn.
     sizes: &'static [(&'static str, &'static [u64])],
+    /// Random runs with a situation that the first seeds lack.
+    rare_seeds: &'static [u64],
     /// Stories, files of `tests/cases/` and scripts with the sentences that are rarely met.
     stories: &'static [&'static str],
     scripts: &'static [&'static str],
@@ -177,6 +179,7 @@ const RAFT: Subject = Subject {
         ("heartbeat_ms", &[50, 50, 50, 50, 20, 200]),
         ("election_max_ms", &[300, 300, 160]),
     ],
+    rare_seeds: &[121, 179],
     stories: &[
         "split-vote",
         "forgotten-vote",

@@ -18,6 +18,7 @@ pub(super) const SUBJECT: Subject = Subject {
         }),
     ]],
     sizes: &[("servers", &[3, 3, 5])],
+    rare_seeds: &[],
     stories: &[],
     scripts: &[
         "multipaxos A B C\nA times out\ncut off B\nB times out\ncrash C\nheal\nwrite x=1 at A",

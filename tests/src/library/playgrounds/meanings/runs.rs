@@ -20,7 +20,9 @@ pub(super) fn of(subject: &Subject, seeds: u64) -> Vec<(String, Scenario)> {
     };
     let played =
         |text: &&str| (text.replace('\n', "; "), script::play(text).into_scenario().expect(text));
-    let random = (0..seeds).map(|seed| (format!("seed {seed}"), random_run(subject, seed)));
+    let rare = subject.rare_seeds.iter().copied().filter(|seed| *seed >= seeds);
+    let random =
+        (0..seeds).chain(rare).map(|seed| (format!("seed {seed}"), random_run(subject, seed)));
     let examples = subject.stories.iter().map(story).chain(subject.scripts.iter().map(played));
     examples.chain(random).collect()
 }

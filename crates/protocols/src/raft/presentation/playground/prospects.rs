@@ -76,6 +76,8 @@ pub(super) fn can_commit(now: &Now<'_>, leader @ (id, node): Server<'_>) -> bool
     configuration.is_quorum(supporters.collect())
         && !(is_leaving || is_held_back || state.catching_up.is_some())
         && !(config.changes.commit_on_all || now.around.loses_messages)
+        // With this rule, a rival may win the leader's own term, even with the leader's vote.
+        && !config.changes.keep_leading
         && !is_challenged(now, leader)
         && now.around.violations.is_empty()
 }
