@@ -8,7 +8,7 @@ use faultline_kernel::playground::{Claim, Sentence, Tone};
 use faultline_kernel::{NodeId, Value};
 use faultline_picture::Explanation;
 use faultline_scenario::EventRow;
-use faultline_sim::EventKind;
+use faultline_sim::{EventKind, Record};
 
 /// How many of the latest milestones are searched for one that a sentence is about.
 const MILESTONES_SEARCHED_MAX: usize = 64;
@@ -157,7 +157,14 @@ impl RunAt<'_> {
                 let (log, index) = (self.play.run.log(), self.play.log_index());
                 let end = log.count_until(noted.time).min(self.moment.events);
                 let mut notes = index.events(EventKind::Note, noted.kind, end).iter().copied();
-                notes.rfind(|event| log.get(*event).is_some_and(|it| it.node == noted.node.0))
+                // A node may add several notes of one kind at the same instant.
+                let names = self.play.protocol.about.notes[usize::from(noted.kind)].args;
+                let is_same = |record: &Record| {
+                    let values = log.note(record).into_iter().flat_map(|note| note.args);
+                    record.node == noted.node.0
+                        && names.iter().zip(values).all(|(name, value)| noted.value(name) == value)
+                };
+                notes.rfind(|event| log.get(*event).is_some_and(is_same))
             }
             Claim::Violated(property) => {
                 let mut violations = self.violations().into_iter();

@@ -99,8 +99,11 @@ fn has_saved(
 /// that moment have arrived or are lost, and have taken the rumour no further.
 fn end(now: &Now<'_>, stop: Noted, later: &[Noted], sites: &[Site]) -> Option<Sentence> {
     let next = later.iter().find(|noted| HEARS.contains(&noted.kind));
-    let is_saving = || now.around.writing.iter().any(|site| knows(now, *site));
-    if next.map_or_else(is_saving, |noted| noted.kind == note::LEARNS) {
+    // Its pushes wait for its disk, also if a client has told another site in the meantime.
+    let is_saving = |site: &NodeId| sites.get(site.index()).is_some_and(|site| site.knows);
+    if now.around.writing.iter().any(is_saving)
+        || next.is_some_and(|noted| noted.kind == note::LEARNS)
+    {
         return None;
     }
     // A message may wait at a paused site for ever, so it counts only if it has news for that.

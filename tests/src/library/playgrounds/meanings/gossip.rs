@@ -19,7 +19,7 @@ pub(super) const SUBJECT: Subject = Subject {
         ("round_ms", &[10, 40, 100]),
         ("jitter_ms", &[0, 20]),
     ],
-    rare_seeds: &[120],
+    rare_seeds: &[120, 803, 908],
     stories: &[],
     scripts: &[
         "gossip A B\nset k = 1\nspread a rumour at A\nA tells B\ncrash B\nrestart B\nA tells B",

@@ -179,7 +179,7 @@ const RAFT: Subject = Subject {
         ("heartbeat_ms", &[50, 50, 50, 50, 20, 200]),
         ("election_max_ms", &[300, 300, 160]),
     ],
-    rare_seeds: &[121, 179],
+    rare_seeds: &[121, 179, 465, 730],
     stories: &[
         "split-vote",
         "forgotten-vote",

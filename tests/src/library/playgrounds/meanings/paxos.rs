@@ -11,7 +11,7 @@ pub(super) const SUBJECT: Subject = Subject {
     protocol: "paxos",
     checks: &[CHECKS],
     sizes: &[("shared", &[0, 0, 0, 1]), ("learners", &[0, 1, 1]), ("retry_ms", &[200, 60])],
-    rare_seeds: &[],
+    rare_seeds: &[546],
     stories: &[
         "duelling-proposers",
         "forgotten-promise",

@@ -99,9 +99,8 @@ fn can_commit(mut trial: Trial, leader: NodeId) -> Verdict {
     // A PreVote that is under way belongs to a timeout, of which this copy has none.
     let about = trial.run.head().about();
     let flights = Vec::from_iter(trial.run.head().flights());
-    for flight in
-        flights.iter().filter(|it| about.messages[usize::from(it.kind)].id == "pre-vote-yes")
-    {
+    let is_pre_vote = |kind: u8| about.messages[usize::from(kind)].id.starts_with("pre-vote");
+    for flight in flights.iter().filter(|it| is_pre_vote(it.kind)) {
         trial.act(Input::Drop { message: flight.name });
     }
     let index = write(&mut trial, leader).ok_or("it refuses a write")?;
