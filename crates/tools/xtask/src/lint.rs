@@ -42,7 +42,7 @@ fn clippy_for_page() -> Command {
     let mut cargo = shell::command("cargo");
     // In the page's profile, the macros of other crates are compiled already.
     cargo.args(["clippy", "--profile", "web", "--target", setup::WASM_TARGET]);
-    cargo.args(["--package", build::PAGE, "--features", "chunks,faultline-scenario/selection"]);
+    cargo.args(["--package", build::PAGE, "--features", "chunks,faultline-analysis/selection"]);
     // The protocols are the same for every target, and are linted natively. One that is in the
     // first load and one in a chunk show both kinds of code that is generated for them.
     cargo.env(SELECTION_VARIABLE, "raft,echo");

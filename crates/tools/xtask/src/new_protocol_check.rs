@@ -96,7 +96,7 @@ fn build(copy: &Path) -> Result<()> {
     cargo
         .current_dir(copy)
         .args(["build", "--quiet", "--locked", "--package", "faultline-cli"])
-        .args(["--features", "faultline-scenario/selection"])
+        .args(["--features", "faultline-analysis/selection"])
         .env(faultline_catalogue::SELECTION_VARIABLE, COPY_NAME)
         .env("CARGO_TARGET_DIR", target());
     if shell::run(&mut cargo)?.success() {
