@@ -21,7 +21,7 @@ use crate::browser::chunk::chunk;
 use crate::browser::mount_page::add_styles;
 use crate::browser::page_url;
 use crate::browser::run_chunks::load_protocol;
-use crate::state::lab_handle::{LabHandle, opened_runs};
+use crate::state::lab_handle::LabHandle;
 use std::sync::Once;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -59,7 +59,8 @@ fn view(props: Props) -> Html {
         words::add(include_str!(concat!(env!("OUT_DIR"), "/ask.txt")));
         crate::search::add_styles_and_texts();
     });
-    html! { <WithProtocol key={opened_runs()} ..props /> }
+    let key = props.lab.number();
+    html! { <WithProtocol {key} ..props /> }
 }
 
 /// Waits for the protocol, because the first load has only a part of the first one.

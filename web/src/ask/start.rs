@@ -5,7 +5,7 @@ use crate::actions::course_place::offers_solver;
 use crate::actions::user_actions::UserAction;
 use crate::browser::chunk::chunk;
 use crate::browser::run_chunks::load_protocol;
-use crate::state::lab_handle::{LabHandle, opened_runs};
+use crate::state::lab_handle::LabHandle;
 use faultline_ask::{Question, StartWarning, start_warning};
 use faultline_session::{Session, describe};
 use std::cell::{Cell, RefCell};
@@ -33,7 +33,7 @@ pub(crate) fn notice(lab: &LabHandle, epoch: u32, send: &Callback<UserAction>) -
     if !lab.read(has_own_start) || !offers_solver() {
         return None;
     }
-    let run = opened_runs();
+    let run = lab.number();
     if LOADED_FOR.get() == run {
         let warn = start_check::loaded()?;
         return lab.read(|session| warn(session, [run, epoch]));

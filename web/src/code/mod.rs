@@ -24,7 +24,7 @@ use crate::base::words;
 use crate::browser::chunk::chunk;
 use crate::browser::{browser_storage, engine, mount_page};
 use crate::opening::scenario_loading::Preparing;
-use crate::state::lab_handle::{LabHandle, ViewVersion, opened_runs};
+use crate::state::lab_handle::{LabHandle, ViewVersion};
 use std::cell::Cell;
 use std::sync::Once;
 use yew::prelude::*;
@@ -65,7 +65,7 @@ static CODE: CodeChunk = CodeChunk {
     },
     view: |props| {
         // A host may name its student after the editor has opened with the browser's own code.
-        let key = format!("{} {:?}", opened_runs(), browser_storage::owner());
+        let key = format!("{} {:?}", props.lab.number(), browser_storage::owner());
         html! { <panel::CodePanel {key} ..props /> }
     },
 };

@@ -12,7 +12,7 @@ use crate::actions::user_actions::UserAction;
 use crate::base::words;
 use crate::browser::chunk::chunk;
 use crate::browser::mount_page::add_styles;
-use crate::state::lab_handle::{LabHandle, ViewVersion, opened_runs};
+use crate::state::lab_handle::{LabHandle, ViewVersion};
 use std::sync::Once;
 use yew::prelude::*;
 
@@ -48,5 +48,6 @@ fn view(props: Props) -> Html {
         let _ = add_styles(include_str!("compare.css"));
         words::add(include_str!(concat!(env!("OUT_DIR"), "/compare.txt")));
     });
-    html! { <pane::Pane key={opened_runs()} ..props /> }
+    let key = props.lab.number();
+    html! { <pane::Pane {key} ..props /> }
 }

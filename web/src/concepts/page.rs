@@ -15,7 +15,6 @@ use crate::actions::quotation::Quotation;
 use crate::actions::user_actions::{Dialog, Tool, UserAction};
 use crate::base::words;
 use crate::browser::{page_url, tab_title};
-use crate::state::lab_handle::opened_runs;
 use crate::state::tours;
 use crate::widgets::header::Header;
 use crate::widgets::icons::{Icon, icon, icon_of_path};
@@ -96,7 +95,7 @@ impl ConceptPage<'_> {
         let concept = self.concept;
         let opening = self.page.opening.as_ref().map(|opening| {
             html! {
-                <Opening key={opened_runs()} scenario={concept.live.scenario.as_str()}
+                <Opening key={lab.number()} scenario={concept.live.scenario.as_str()}
                     moment={Time(opening.at_us)} caption={opening.caption.clone()}
                     figure={self.figure_at(FigurePlace::BeforeRun)} lab={lab.clone()}
                     view_version={lab.view_version(0)} send={send.clone()} />

@@ -42,7 +42,7 @@ use crate::browser::clock;
 use crate::concepts::{self, HtmlAroundRun, PlaceProps};
 use crate::glossary::FETCH_DELAY_MS;
 use crate::opening::scenario_loading::{LoadCourse, LoadOutcome, LoadSwarmPage, Loading};
-use crate::state::lab_handle::{LabHandle, opened_runs};
+use crate::state::lab_handle::LabHandle;
 use crate::state::shown_run;
 use faultline_analysis::swarm::SwarmSession;
 use gloo::timers::callback::Timeout;
@@ -119,12 +119,13 @@ pub(crate) fn run_is_shown(lab: Option<LabHandle>, tour: Option<TourPlace>) {
 /// The page of a run has been drawn.
 pub(crate) fn run_was_drawn(send: &Callback<UserAction>) {
     let lab = shown_run::lab();
+    let number = lab.as_ref().map_or(u32::MAX, LabHandle::number);
     courses::loaded().inspect(|courses| (courses.was_drawn)(send));
     if let Some(chunk) = results::loaded().filter(|_| waiting_results::is_over()) {
         (chunk.note)();
     } else if lab.as_ref().is_some_and(waiting_results::watch) && !NEEDS_RESULTS.replace(true) {
         Timeout::new(0, || spawn_local(clock::repeat_until_done(load_results))).forget();
-    } else if ASKED_FOR_RESULTS.replace(opened_runs()) != opened_runs() {
+    } else if ASKED_FOR_RESULTS.replace(number) != number {
         let task = async {
             load_results().await;
         };

@@ -15,7 +15,6 @@ use crate::actions::user_actions::UserAction;
 use crate::base::words;
 use crate::browser::page_url;
 use crate::concepts::{HtmlAroundRun, PlaceProps};
-use crate::state::lab_handle::opened_runs;
 use crate::widgets::header::Header;
 use faultline_session::QuestionView;
 use faultline_teaching::course::Mode;
@@ -176,7 +175,7 @@ pub(super) fn view(props: &PlaceProps<'_>) -> HtmlAroundRun {
         },
         header,
         // Every visit opens a run behind the page, and begins with new components.
-        above_run: html! { <CoursePage key={opened_runs()} {notice}>{ content }</CoursePage> },
+        above_run: html! { <CoursePage key={props.lab.number()} {notice}>{ content }</CoursePage> },
         ..HtmlAroundRun::default()
     }
 }

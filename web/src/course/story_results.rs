@@ -3,7 +3,6 @@
 use super::tour_results;
 use crate::actions::course_place;
 use crate::opening::host_results;
-use crate::state::lab_handle::opened_runs;
 use crate::state::{progress, shown_run};
 use faultline_analysis::swarm::SwarmSession;
 use faultline_teaching::course::{Item, StoryResult};
@@ -28,7 +27,7 @@ thread_local! {
 pub(super) fn note_run() {
     let Some(lab) = shown_run::lab() else { return };
     let revision = lab.read(|session| session.story().results_revision());
-    if has_changed(Opened::Run(opened_runs()), revision) && revision > 0 {
+    if has_changed(Opened::Run(lab.number()), revision) && revision > 0 {
         note(shown_run::result());
     }
     tour_results::note_step(&lab);

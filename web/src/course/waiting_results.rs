@@ -7,7 +7,7 @@ use crate::actions::tour_place::TourPlace;
 use crate::browser::page_url;
 use crate::browser::unsaved_work::{self, Unsaved};
 use crate::opening::link_writing::link_writer;
-use crate::state::lab_handle::{LabHandle, opened_runs};
+use crate::state::lab_handle::LabHandle;
 use crate::state::shown_run;
 use crate::state::waiting_work::WaitingWork;
 use faultline_scenario::{Scenario, link};
@@ -50,7 +50,7 @@ pub(super) fn is_over() -> bool {
 /// Looks at the run that is shown, and returns whether it had a new result.
 pub(super) fn watch(lab: &LabHandle) -> bool {
     let ends_script = tour_results::new_step(lab).is_some_and(|step| step.ends_script);
-    let seen = (opened_runs(), lab.read(|session| session.story().results_revision()));
+    let seen = (lab.number(), lab.read(|session| session.story().results_revision()));
     let is_new = SEEN.replace(seen) != seen && seen.1 > 0 || ends_script;
     WAITING.with_borrow_mut(|waiting| {
         if is_new {

@@ -7,7 +7,7 @@ use crate::actions::user_actions::UserAction;
 use crate::diagram::painter::Painter;
 use crate::playground;
 use crate::playground::following::{self, Setup};
-use crate::state::lab_handle::{LabHandle, opened_runs};
+use crate::state::lab_handle::LabHandle;
 use crate::widgets::timeline::Timeline;
 use faultline_scenario::Input;
 use faultline_session::captions::ReaderState;
@@ -26,7 +26,7 @@ pub(super) fn view(props: &Props<'_>) -> Html {
     html! {
         <>
             { footer::of_page(parts(props), props.options) }
-            <FirstPicture lab={props.lab.clone()} run={opened_runs()} {may_skip}
+            <FirstPicture lab={props.lab.clone()} run={props.lab.number()} {may_skip}
                 send={props.send.clone()} />
         </>
     }
@@ -122,7 +122,7 @@ fn parts(props: &Props<'_>) -> Parts {
             "page-figure-task"
         }),
         sliders: sliders(lab.clone(), setup, send.clone()),
-        run: opened_runs(),
+        run: props.lab.number(),
         scenario: Callback::from(move |()| {
             Some(opened.read(|session| session.timeline().opened_scenario().clone()))
         }),

@@ -12,7 +12,7 @@ use crate::browser::chunk::chunk;
 use crate::browser::mount_page;
 use crate::opening::link_writing::link_writer;
 use crate::opening::scenario_loading::Preparing;
-use crate::state::lab_handle::{LabHandle, opened_runs};
+use crate::state::lab_handle::LabHandle;
 use std::sync::Once;
 use yew::prelude::*;
 
@@ -32,7 +32,8 @@ static VIEW: View = |props| {
     static STYLES: Once = Once::new();
     // Without them the text can still be edited.
     STYLES.call_once(|| drop(mount_page::add_styles(include_str!("editor.css"))));
-    html! { <editor::Editor key={opened_runs()} ..props /> }
+    let key = props.lab.number();
+    html! { <editor::Editor {key} ..props /> }
 };
 
 chunk!(diagram_editor, crate::own_diagram::VIEW, crate::own_diagram::View);

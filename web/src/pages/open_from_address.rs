@@ -201,7 +201,7 @@ fn run_page(
     view_options: &ViewOptions,
     banner: Option<String>,
 ) -> Result<RunPageProps, String> {
-    let lab = LabHandle::open(open_session(scenario, view_options)?);
+    let lab = LabHandle::new(open_session(scenario, view_options)?);
     let stands =
         view_options.autoplay.is_none() && lab.read(|session| session.story().opens_at_a_moment());
     let through = view_options.plays_without_reader() && !stands;

@@ -3,7 +3,7 @@
 use super::last_change::{self, RunState, ToldChange};
 use crate::actions::course_place;
 use crate::browser::page_url;
-use crate::state::lab_handle::{LabHandle, ViewVersion, opened_runs};
+use crate::state::lab_handle::{LabHandle, ViewVersion};
 use faultline_explain::playground::gist::Gist;
 use faultline_explain::playground::{
     ControlRow, Follower, Narration, began_in_playground, explain_change, keeping_settings,
@@ -56,9 +56,9 @@ struct Followed {
 /// See [`super::PlaygroundChunk::follow`].
 pub(super) fn follow(lab: &LabHandle, epoch: u32) -> bool {
     let mut followed = FOLLOWED.take();
-    if followed.run != opened_runs() {
+    if followed.run != lab.number() {
         followed =
-            Followed { run: opened_runs(), start: lab.read(start_of), ..Followed::default() };
+            Followed { run: lab.number(), start: lab.read(start_of), ..Followed::default() };
     }
     let has_changed = followed.read(lab, epoch);
     FOLLOWED.set(followed);

@@ -12,7 +12,7 @@ use crate::actions::user_actions::UserAction;
 use crate::base::words;
 use crate::browser::{mount_page, page_url};
 use crate::panel::settings;
-use crate::state::lab_handle::{LabHandle, opened_runs};
+use crate::state::lab_handle::LabHandle;
 use crate::widgets::icons::{Icon, icon};
 use faultline_explain::playground::gist::has_senders_title;
 use faultline_explain::playground::{ButtonRow, JournalLine, Narration, fresh_start};
@@ -109,14 +109,14 @@ pub(crate) fn view_explanation(lab: &LabHandle, send: &Callback<UserAction>) -> 
     if let Some(gist) = following::gist() {
         return gist::view(&gist, send);
     }
-    let run = (opened_runs(), setup.epoch);
+    let run = (lab.number(), setup.epoch);
     let situation = narration.situation.clone();
     let troubled = situation.clone().or_else(|| narration.explanation.clone());
     let remedy = troubled.map(|sentence| {
         html! { <RemedyButton lab={lab.clone()} {sentence} {run} send={send.clone()} /> }
     });
     let interventions = lab.read(faultline_explain::settings::intervention_count);
-    let actions = (opened_runs(), interventions, current_line(lab, &narration));
+    let actions = (lab.number(), interventions, current_line(lab, &narration));
     let (sentence, change) = (narration.explanation.clone(), following::change());
     html! {
         <ExplanationCard {sentence} {situation} {change} names={lab.names()} {actions} {remedy}

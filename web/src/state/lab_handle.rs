@@ -9,6 +9,7 @@ use crate::base::node_names::NodeNames;
 use crate::browser::run_chunks::loaded_figures;
 use crate::diagram::geometry::Point;
 use crate::diagram::painter::Painter;
+use crate::state::memory::Memory;
 use crate::state::playable::Playable;
 use crate::state::time_scale::CoarseTime;
 use faultline_explain::playground::{Follower, Narration};
@@ -28,8 +29,9 @@ thread_local! {
     static OPENED: Cell<u32> = const { Cell::new(0) };
 }
 
-/// How many runs this tab has opened. A change of settings opens none.
-pub(crate) fn opened_runs() -> u32 {
+/// A number that no other run or session of this page has.
+pub(crate) fn next_number() -> u32 {
+    OPENED.set(OPENED.get().wrapping_add(1));
     OPENED.get()
 }
 
@@ -44,6 +46,8 @@ pub(crate) fn is_change(command: &Command) -> bool {
 pub(crate) struct LabHandle(Rc<LabState>);
 
 struct LabState {
+    number: Cell<u32>,
+    memory: RefCell<Memory>,
     run: RefCell<OpenRun>,
     /// The run as it was before its settings were changed; after the way back, the changed one.
     earlier: RefCell<Option<OpenRun>>,
@@ -88,15 +92,11 @@ impl PartialEq for LabHandle {
 }
 
 impl LabHandle {
-    /// Wraps the session that the page opens, as opposed to one that it is compared with.
-    pub(crate) fn open(run: OpenRun) -> Self {
-        OPENED.set(OPENED.get().wrapping_add(1));
-        Self::new(run)
-    }
-
     /// Wraps a session. There is no diagram yet.
     pub(crate) fn new(run: OpenRun) -> Self {
         Self(Rc::new(LabState {
+            number: Cell::new(next_number()),
+            memory: RefCell::default(),
             run: RefCell::new(run),
             earlier: RefCell::new(None),
             planned: Cell::new(0),
@@ -111,6 +111,16 @@ impl LabHandle {
             awaits_frame: Cell::new(false),
             after_drawing: RefCell::new(None),
         }))
+    }
+
+    /// Tells the run from all others of this page. A change of settings keeps it.
+    pub(crate) fn number(&self) -> u32 {
+        self.0.number.get()
+    }
+
+    /// What a part of the page remembers about this run. See [`Memory`].
+    pub(crate) fn memory<T: Default + 'static>(&self) -> Rc<T> {
+        self.0.memory.borrow().get()
     }
 
     /// Reads the session.
@@ -261,8 +271,9 @@ impl LabHandle {
 
     /// Exchanges the run, with all that can be undone in it, for one that is not shown.
     pub(crate) fn swap(&self, other: &Self) {
-        OPENED.set(OPENED.get().wrapping_add(1));
         let (own, other) = (&self.0, &other.0);
+        own.number.swap(&other.number);
+        own.memory.swap(&other.memory);
         own.run.swap(&other.run);
         own.earlier.swap(&other.earlier);
         own.planned.swap(&other.planned);

@@ -5,6 +5,7 @@ pub(crate) mod column;
 pub(crate) mod diagram_drafts;
 pub(crate) mod drafts;
 pub(crate) mod lab_handle;
+pub(crate) mod memory;
 pub(crate) mod playable;
 pub(crate) mod progress;
 pub(crate) mod shown_run;

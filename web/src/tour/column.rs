@@ -12,7 +12,7 @@ use crate::base::words;
 use crate::browser::page_url;
 use crate::glossary::marked;
 use crate::reader::{Button, Layout, Reader, STOPPING_MS};
-use crate::state::lab_handle::{LabHandle, opened_runs};
+use crate::state::lab_handle::LabHandle;
 use faultline_session::captions::{ReaderState, Telling};
 use faultline_session::{Command, TaskState, Tempo};
 use gloo::timers::callback::Timeout;
@@ -27,10 +27,10 @@ const TRY_AGAIN: &str = ".story-continue.primary-button";
 pub(super) fn Column(props: &Props) -> Html {
     let Props { place, lab, send, .. } = props.clone();
     let (tour, telling) = (Tour::of(place), lab.telling());
-    let homework = use_memo((opened_runs(), place), |_| Homework::at(place));
+    let homework = use_memo((lab.number(), place), |_| Homework::at(place));
     let homework = Option::as_ref(&homework);
     let is_away = lab.is_what_if() || lab.shows_changed_run();
-    use_effect_with((opened_runs(), is_away), {
+    use_effect_with((lab.number(), is_away), {
         let lab = lab.clone();
         move |_| {
             skip_motion(&lab, page_url::view_options().reduced_motion && !is_away);
@@ -40,12 +40,12 @@ pub(super) fn Column(props: &Props) -> Html {
     let at = telling.as_ref().map(|it| (it.step(), it.story.steps.len() == it.story.moments.len()));
     // A what-if may be someone else's, and then says nothing about where its reader is in the tour.
     let at = at.filter(|_| !is_away);
-    use_effect_with((opened_runs(), at), move |_| {
+    use_effect_with((lab.number(), at), move |_| {
         if let Some((step, ends_script)) = at {
             record::keep(TourPlace { step, ..place }, ends_script);
         }
     });
-    use_effect_with((opened_runs(), telling.as_ref().and_then(next_control)), |(_, selector)| {
+    use_effect_with((lab.number(), telling.as_ref().and_then(next_control)), |(_, selector)| {
         // A late Enter that was meant for *Continue* must not discard the outcome unread.
         let timer = match *selector {
             Some(TRY_AGAIN) => Some(Timeout::new(STOPPING_MS, || lead_keyboard_to(TRY_AGAIN))),

@@ -5,7 +5,6 @@ use crate::actions::allowed::Offer;
 use crate::concepts;
 use crate::pages::left_runs;
 use crate::playground::{self, Extent, PlaygroundChunk};
-use crate::state::lab_handle::opened_runs;
 use faultline_kernel::NodeId;
 use faultline_wasm::view_options::ViewOptions;
 use wasm_bindgen_futures::spawn_local;
@@ -27,7 +26,7 @@ pub(super) struct OwnRun {
 impl RunPage {
     /// Decides how much of the playground is shown, and loads it or brings it up to date.
     pub(super) fn update_playground(&mut self, ctx: &Context<Self>) {
-        let run = opened_runs();
+        let run = self.lab.number();
         let extent =
             playground::extent(&self.lab, &ctx.props().view_options, self.screen.is_place());
         let extent = extent.filter(|_| match self.screen {

@@ -18,7 +18,6 @@ use crate::panel::change::change_report;
 use crate::panel::details::details;
 use crate::panel::settings::settings;
 use crate::stage::handling::stage_handling;
-use crate::state::lab_handle::opened_runs;
 use crate::views::lower_view::{LowerViewProps, lower_view};
 use crate::why::why_panel;
 use faultline_session::Command;
@@ -159,7 +158,7 @@ impl RunPage {
     pub(super) fn show_chunk_status(&mut self, status: ChunkStatus) {
         if let ChunkStatus::Failed(action) = &status {
             // The writer of links may be missing too. The first run is that of the address.
-            let first = || (opened_runs() == 1).then(page_url::fragment);
+            let first = || (self.lab.number() == 1).then(page_url::fragment);
             if let Some(link) = self.fragment().or_else(first).filter(|_| !self.is_changed()) {
                 page_url::reload_if_updated(&link);
             }

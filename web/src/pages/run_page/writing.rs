@@ -10,7 +10,6 @@ use crate::browser::run_chunks::load_protocol;
 use crate::opening::scenario_loading::SLOW_MS;
 use crate::pages::page::Page;
 use crate::script_editor::{self, ScriptEditorChunk};
-use crate::state::lab_handle::opened_runs;
 use faultline_session::Command;
 use gloo::timers::callback::Timeout;
 use std::rc::Rc;
@@ -36,7 +35,7 @@ impl RunPage {
         }
         self.command(Command::Pause);
         self.overlay_status = ChunkStatus::Hidden;
-        let (lab, link, run) = (self.lab.clone(), ctx.link().clone(), opened_runs());
+        let (lab, link, run) = (self.lab.clone(), ctx.link().clone(), self.lab.number());
         let slow = link.callback(|()| Msg::OverlayStatus(ChunkStatus::Slow));
         let timer = Timeout::new(SLOW_MS, move || slow.emit(()));
         spawn_local(async move {
@@ -46,7 +45,7 @@ impl RunPage {
             link.send_message(Msg::PartLoaded);
             link.send_message(match script_editor::script_editor::loaded() {
                 // The reader has opened something else meanwhile.
-                _ if run != opened_runs() => return,
+                _ if run != lab.number() => return,
                 Some(editor) if is_loaded => Msg::UserAction(lab.read(editor.write_down)),
                 _ => Msg::OverlayStatus(ChunkStatus::Failed(UserAction::WriteDown)),
             });

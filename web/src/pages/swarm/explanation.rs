@@ -2,7 +2,6 @@
 
 use super::SwarmPage;
 use crate::playground::last_change::{self, RunState, ToldChange, use_until_read};
-use crate::state::lab_handle::opened_runs;
 use faultline_explain::playground::explain_swarm_change;
 use yew::prelude::*;
 
@@ -11,7 +10,7 @@ impl SwarmPage {
         let swarm = &self.swarm;
         let now = || RunState {
             // The journal would also grow with the inputs that the scenario plans.
-            actions: (opened_runs(), self.epoch, swarm.scenario().inputs.len()),
+            actions: (0, self.epoch, swarm.scenario().inputs.len()),
             time: swarm.time(),
             is_paused: !swarm.playing() && !swarm.ended(),
             is_broken: false,

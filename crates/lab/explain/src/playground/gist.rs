@@ -59,8 +59,9 @@ pub fn has_senders_title(run: &Scenario) -> bool {
 pub fn gist(session: &Session, display: &DisplayState, narration: &Narration) -> Option<Gist> {
     let timeline = session.timeline();
     let (opened, now) = (timeline.opened_scenario(), timeline.moment());
-    let is_untouched =
-        !session.playback().playing() && !timeline.can_undo() && !timeline.can_redo();
+    let has_acted =
+        timeline.can_undo() || timeline.can_redo() || !display.earlier_own_events.is_empty();
+    let is_untouched = !session.playback().playing() && !has_acted;
     if !display.is_received || !is_untouched || opened.moment?.time != now.time {
         return None;
     }

@@ -12,6 +12,9 @@ pub struct DisplayState {
     pub selected: Option<NodeId>,
     /// Whether someone else has made the run that the session opened with.
     pub is_received: bool,
+    /// In such a run, the events with which the reader's actions begin that it opened with. The
+    /// reader has made them before a reload.
+    pub earlier_own_events: Vec<u32>,
     /// What the playground points at, and the moment at which it does.
     remark: Option<(RemarkedMoment, Remark)>,
 }
@@ -37,7 +40,8 @@ impl DisplayState {
 
     /// In a received run, the events with which the reader's own actions begin.
     pub fn readers_events(&self, timeline: &Timeline) -> Option<Vec<u32>> {
-        self.is_received.then(|| timeline.undoable_moments().map(|moment| moment.events).collect())
+        let undoable = timeline.undoable_moments().map(|moment| moment.events);
+        self.is_received.then(|| self.earlier_own_events.iter().copied().chain(undoable).collect())
     }
 
     /// The selected node, if the run has it.
