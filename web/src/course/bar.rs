@@ -2,7 +2,7 @@
 //! followed a link out of the course has the way back to it there.
 
 use super::parts::{item_title, link_to, points, request, standing_class};
-use super::screen::{HAND_IN, Screen, Visit};
+use super::screen::{HAND_IN, ReachedScreen, Screen};
 use super::shelf::OpenCourse;
 use crate::actions::course_place;
 use crate::actions::user_actions::UserAction;
@@ -19,7 +19,9 @@ const MARKS_MAX: usize = 24;
 
 /// See [`super::bar()`].
 pub(super) fn view(send: &Callback<UserAction>) -> Html {
-    let Some(Visit { screen, .. }) = Visit::latest() else { return Html::default() };
+    let Some(ReachedScreen { screen, .. }) = ReachedScreen::latest() else {
+        return Html::default();
+    };
     match (course_place::open(), screen) {
         (Some(_), Screen::Item(open, index)) => {
             html! { <Bar {open} {index} send={send.clone()} /> }

@@ -1,7 +1,7 @@
 //! What graded homework says about an answer. It goes by the stored first answer, which may be from
 //! before a reload or from another tab.
 
-use super::screen::{Screen, Visit};
+use super::screen::{ReachedScreen, Screen};
 use crate::base::words;
 use crate::base::writing_direction::isolated;
 use crate::glossary::unmarked;
@@ -25,7 +25,7 @@ pub(super) fn remark(question: &QuestionView) -> String {
 /// The index of the answer that counts, once there is one; `None` if the question is not part of
 /// the open item.
 fn stored(question: &QuestionView) -> Option<Option<usize>> {
-    let Screen::Item(open, index) = Visit::open()?.screen else { return None };
+    let Screen::Item(open, index) = ReachedScreen::open()?.screen else { return None };
     let item = &open.items()[index];
     // A swarm has a result only after it was drawn.
     let Some(result) = shown_run::result() else { return Some(None) };

@@ -3,7 +3,7 @@
 
 use super::host_reports::HostReports;
 use super::parts::request;
-use super::screen::{Screen, Visit};
+use super::screen::{ReachedScreen, Screen};
 use crate::actions::course_place::{self, CoursePlace};
 use crate::actions::page_turn::set_beyond_story;
 use crate::actions::user_actions::UserAction;
@@ -27,22 +27,22 @@ thread_local! {
 pub(super) fn was_drawn(send: &Callback<UserAction>) {
     let place = course_place::open();
     let is_new = DRAWN.replace(place.clone()) != place;
-    let Some(visit) = Visit::open() else { return };
-    tab_title::set(&visit.screen.title());
+    let Some(reached) = ReachedScreen::open() else { return };
+    tab_title::set(&reached.screen.title());
     PAGE.set(send.clone());
     if is_new {
-        course_place::LAST.set(place.filter(|_| visit.screen.is_for_students()));
+        course_place::LAST.set(place.filter(|_| reached.screen.is_for_students()));
         set_beyond_story(Some(turn_page));
-        arrive(&visit);
+        arrive(&reached);
     }
 }
 
-fn arrive(visit: &Visit) {
+fn arrive(reached: &ReachedScreen) {
     let reports = FOR_HOST.with(|cell| Rc::clone(cell.get_or_init(|| HostReports::new().into())));
     let before = progress::current();
-    if let Screen::Item(open, index) = &visit.screen {
+    if let Screen::Item(open, index) = &reached.screen {
         let note = |progress: &mut Progress| progress.note_opened(&open.items()[*index]);
-        if visit.is_by_host {
+        if reached.is_by_host {
             progress::change_without_storing(note)
         } else {
             progress::change(note)
@@ -57,7 +57,7 @@ fn arrive(visit: &Visit) {
 /// A clicker goes from the overview through the items. After the last one, and before the overview,
 /// a host has the key; without a host the overview follows.
 fn turn_page(forward: bool) -> bool {
-    let link = match (Visit::open().map(|visit| visit.screen), forward) {
+    let link = match (ReachedScreen::open().map(|reached| reached.screen), forward) {
         (Some(Screen::Overview(open)), true) => open.item_link(0),
         (Some(Screen::Item(open, index)), true) if index + 1 < open.items().len() => {
             open.item_link(index + 1)

@@ -4,7 +4,7 @@
 //! has stored until the reader has acted in the frame.
 
 use super::overflow;
-use super::screen::Visit;
+use super::screen::ReachedScreen;
 use crate::opening::host_results;
 use crate::state::progress::{self, Keeper, Watcher, keeper};
 use faultline_teaching::course::Progress;
@@ -48,7 +48,9 @@ impl HostReports {
 }
 
 fn report(has_reader_acted: bool) {
-    let Some(Visit { screen, .. }) = host_results::host().and_then(|_| Visit::latest()) else {
+    let Some(ReachedScreen { screen, .. }) =
+        host_results::host().and_then(|_| ReachedScreen::latest())
+    else {
         return;
     };
     let Some(open) = screen.course() else { return };

@@ -5,7 +5,7 @@
 use super::files::{NamedFile, named};
 use super::parts::item_title;
 use super::practice;
-use super::screen::{HAND_IN, Screen, Visit};
+use super::screen::{HAND_IN, ReachedScreen, Screen};
 use super::shelf::{self, Entry, OpenCourse, Shelf, link_by_id};
 use super::tools::{Draft, course_tools};
 use super::{load_results, overflow, own_tab, progress_file, teacher, tour_item};
@@ -143,7 +143,7 @@ async fn open(
             screen = Screen::Overview(open.clone());
             continue;
         }
-        let course = Some(Visit { screen, notice, is_by_host }.into_place());
+        let course = Some(ReachedScreen { screen, notice, is_by_host }.into_place());
         return Ok((ScenarioRequest { course, ..shown }, outcome));
     }
 }
@@ -322,7 +322,7 @@ async fn of_file(bytes: &[u8], is_by_host: bool) -> Result<Target, Problem> {
 }
 
 fn latest_course() -> Option<OpenCourse> {
-    Visit::latest()?.screen.course().cloned()
+    ReachedScreen::latest()?.screen.course().cloned()
 }
 
 fn unknown_course() -> Problem {

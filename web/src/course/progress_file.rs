@@ -2,7 +2,7 @@
 
 use super::files::NamedFile;
 use super::parts::{button, card, file_button, save};
-use super::screen::Visit;
+use super::screen::ReachedScreen;
 use super::shelf::{OpenCourse, shared_items};
 use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::UserAction;
@@ -31,7 +31,7 @@ fn text() -> String {
 pub(super) fn open(bytes: &[u8]) -> Result<String, String> {
     let opened = Progress::from_bytes(bytes).map_err(|error| error.to_string())?;
     let before = progress::current();
-    let course = Visit::latest().and_then(|visit| visit.screen.course().cloned());
+    let course = ReachedScreen::latest().and_then(|reached| reached.screen.course().cloned());
     progress::change(|progress| {
         progress.merge(&opened);
         if let Some(course) = &course {

@@ -46,7 +46,7 @@ pub(super) enum Screen {
 
 /// A screen, and how the reader came to it.
 #[derive(Clone)]
-pub(super) struct Visit {
+pub(super) struct ReachedScreen {
     pub(super) screen: Screen,
     /// What the reader is told at its top.
     pub(super) notice: Option<String>,
@@ -115,7 +115,7 @@ impl Screen {
     }
 }
 
-impl Visit {
+impl ReachedScreen {
     /// That of a place.
     pub(super) fn at(place: &CoursePlace) -> Option<Self> {
         place.screen.downcast_ref::<Self>().cloned()
@@ -149,7 +149,9 @@ impl Visit {
 
 /// See [`super::view_place`].
 pub(super) fn view(props: &PlaceProps<'_>) -> HtmlAroundRun {
-    let Some(Visit { screen, notice, .. }) = Visit::open() else { return HtmlAroundRun::default() };
+    let Some(ReachedScreen { screen, notice, .. }) = ReachedScreen::open() else {
+        return HtmlAroundRun::default();
+    };
     let (send, is_embedded) = (props.send.clone(), page_url::view_options().embed);
     let content = match &screen {
         Screen::Practice(page) => page.view(send),
@@ -193,7 +195,8 @@ fn CoursePage(props: &CoursePageProps) -> Html {
     use_effect_with((), |()| {
         let find = |selector| document().query_selector(selector).ok().flatten();
         find(".place > .column").inspect(|column| column.set_scroll_top(0));
-        let hands_in = Visit::open().is_some_and(|it| matches!(it.screen, Screen::HandIn(_)));
+        let hands_in =
+            ReachedScreen::open().is_some_and(|it| matches!(it.screen, Screen::HandIn(_)));
         // A frame must not take the focus from its host.
         if document().has_focus().unwrap_or(false) {
             focus(find(if hands_in { ".receipt-name" } else { ".course-page h1" }));

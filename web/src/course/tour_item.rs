@@ -1,6 +1,6 @@
 //! A tour, or one of its chapters, as an item: where it opens, and what its column is told.
 
-use super::screen::{HAND_IN, Screen, Visit};
+use super::screen::{HAND_IN, ReachedScreen, Screen};
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::tour_place::TourPlace;
 use crate::browser::page_url;
@@ -27,14 +27,14 @@ pub(super) async fn load(screen: &Screen, request: &mut ScenarioRequest) -> Opti
 
 /// The header also links to tours, and a student may take that for the way to the next item.
 fn stay_in_course(request: &mut ScenarioRequest) -> Option<()> {
-    let Screen::Item(open, _) = Visit::open()?.screen else { return None };
+    let Screen::Item(open, _) = ReachedScreen::open()?.screen else { return None };
     if page_url::view_options().embed {
         return None;
     }
     let index = open.position(Item::from_link(&request_fragment(request)).ok()?.key())?;
     request.tour = Some(place_to_resume(&open.items()[index], request)?);
     let screen = Screen::Item(open, index);
-    request.course = Some(Visit { screen, notice: None, is_by_host: false }.into_place());
+    request.course = Some(ReachedScreen { screen, notice: None, is_by_host: false }.into_place());
     Some(())
 }
 
@@ -54,7 +54,7 @@ fn place_to_resume(item: &Item, request: &ScenarioRequest) -> Option<TourPlace> 
 }
 
 fn homework(place: TourPlace) -> Option<Homework> {
-    let Screen::Item(open, index) = Visit::open()?.screen else { return None };
+    let Screen::Item(open, index) = ReachedScreen::open()?.screen else { return None };
     let (item, progress) = (&open.items()[index], progress::current());
     let part = item.tour_part().filter(|part| part.tour.id == place.id)?;
     let (answered, solved) = progress.script_work(item, place.script);

@@ -14,7 +14,7 @@ use crate::actions::user_actions::UserAction;
 use crate::base::words;
 use crate::browser::persistence::{UnlessPersistent, reminder};
 use crate::course::parts::{button, item_details, item_title, request, typed};
-use crate::course::screen::{Screen, Visit};
+use crate::course::screen::{ReachedScreen, Screen};
 use crate::course::shelf::{OpenCourse, Shelf, StoredItem};
 use faultline_teaching::course::{Course, ITEMS_MAX, Item, Mode};
 use gloo::utils::document;
@@ -201,7 +201,7 @@ impl Editor {
         if found.is_some() && found != self.draft.stored {
             (self.draft.id, self.is_copy) = (Shelf::new_id(), true);
             let screen = Screen::Editor(Rc::new(self.draft.clone()));
-            let place = Visit { screen, notice: None, is_by_host: false }.into_place();
+            let place = ReachedScreen { screen, notice: None, is_by_host: false }.into_place();
             course_place::enter(Some(&place));
             // The page writes the new address.
             send.emit(UserAction::Redraw);
