@@ -5,7 +5,6 @@ use super::host_reports::HostReports;
 use super::parts::request;
 use super::screen::{ReachedScreen, Screen};
 use crate::actions::course_place::{self, CoursePlace};
-use crate::actions::page_turn::set_beyond_story;
 use crate::actions::user_actions::UserAction;
 use crate::browser::tab_title;
 use crate::opening::host_results;
@@ -18,21 +17,17 @@ use yew::Callback;
 thread_local! {
     /// The place that was drawn last.
     static DRAWN: RefCell<Option<Rc<CoursePlace>>> = const { RefCell::new(None) };
-    /// The page that has drawn it.
-    static PAGE: RefCell<Callback<UserAction>> = RefCell::default();
     static FOR_HOST: OnceCell<Rc<HostReports>> = const { OnceCell::new() };
 }
 
 /// A page has been drawn, in a course or not.
-pub(super) fn was_drawn(send: &Callback<UserAction>) {
+pub(super) fn was_drawn() {
     let place = course_place::open();
     let is_new = DRAWN.replace(place.clone()) != place;
     let Some(reached) = ReachedScreen::open() else { return };
     tab_title::set(&reached.screen.title());
-    PAGE.set(send.clone());
     if is_new {
         course_place::LAST.set(place.filter(|_| reached.screen.is_for_students()));
-        set_beyond_story(Some(turn_page));
         arrive(&reached);
     }
 }
@@ -56,7 +51,7 @@ fn arrive(reached: &ReachedScreen) {
 
 /// A clicker goes from the overview through the items. After the last one, and before the overview,
 /// a host has the key; without a host the overview follows.
-fn turn_page(forward: bool) -> bool {
+pub(super) fn turn_page(forward: bool, send: &Callback<UserAction>) -> bool {
     let link = match (ReachedScreen::open().map(|reached| reached.screen), forward) {
         (Some(Screen::Overview(open)), true) => open.item_link(0),
         (Some(Screen::Item(open, index)), true) if index + 1 < open.items().len() => {
@@ -68,6 +63,6 @@ fn turn_page(forward: bool) -> bool {
         (Some(Screen::Item(open, index)), false) => open.link_before(index),
         _ => return false,
     };
-    PAGE.with_borrow(Clone::clone).emit(request(&link));
+    send.emit(request(&link));
     true
 }

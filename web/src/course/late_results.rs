@@ -32,9 +32,10 @@ pub(super) async fn catch_up() {
         }
     }
     for waiting in waiting_results::end() {
-        let WaitingResult { seen, story, achievements, tour, ends_script, line, .. } = waiting;
+        let WaitingResult { noted, revision, story, achievements, tour, ends_script, line, .. } =
+            waiting;
         if let Some(result) = achievements.result(&story) {
-            story_results::tell_late(seen, &result);
+            noted.tell_late(revision, &result);
             note(&result, tour, ends_script);
         }
         WaitingWork::RESULTS.remove(&line);

@@ -43,11 +43,12 @@ use crate::concepts::{self, HtmlAroundRun, PlaceProps};
 use crate::glossary::FETCH_DELAY_MS;
 use crate::opening::scenario_loading::{LoadCourse, LoadOutcome, LoadSwarmPage, Loading};
 use crate::state::lab_handle::LabHandle;
+use crate::state::memory::Memory;
 use crate::state::shown_run;
 use faultline_analysis::swarm::SwarmSession;
 use gloo::timers::callback::Timeout;
-use std::cell::Cell;
 use std::pin::Pin;
+use waiting_results::Watched;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -56,7 +57,8 @@ pub(crate) struct CoursesChunk {
     load: LoadCourse,
     view: fn(&PlaceProps<'_>) -> HtmlAroundRun,
     bar: fn(&Callback<UserAction>) -> Html,
-    was_drawn: fn(&Callback<UserAction>),
+    was_drawn: fn(),
+    turn_page: fn(bool, &Callback<UserAction>) -> bool,
 }
 
 static COURSES: CoursesChunk = CoursesChunk {
@@ -64,6 +66,7 @@ static COURSES: CoursesChunk = CoursesChunk {
     view: screen::view,
     bar: bar::view,
     was_drawn: following::was_drawn,
+    turn_page: following::turn_page,
 };
 
 /// The functions of the chunk `results`.
@@ -79,13 +82,6 @@ static RESULTS: ResultsChunk =
 
 chunk!(courses, crate::course::COURSES, crate::course::CoursesChunk);
 chunk!(results, crate::course::RESULTS, crate::course::ResultsChunk);
-
-thread_local! {
-    /// The run for which the chunk `results` was last asked for. If that fails, the next one asks.
-    static ASKED_FOR_RESULTS: Cell<u32> = const { Cell::new(0) };
-    /// Whether a result waits for that chunk, which is then asked for until it arrives.
-    static NEEDS_RESULTS: Cell<bool> = const { Cell::new(false) };
-}
 
 /// See [`LoadCourse`].
 pub(crate) fn load(request: &mut ScenarioRequest, load_swarm_page: LoadSwarmPage) -> Loading<'_> {
@@ -116,16 +112,14 @@ pub(crate) fn run_is_shown(lab: Option<LabHandle>, tour: Option<TourPlace>) {
     shown_run::TOUR.set(tour);
 }
 
-/// The page of a run has been drawn.
-pub(crate) fn run_was_drawn(send: &Callback<UserAction>) {
-    let lab = shown_run::lab();
-    let number = lab.as_ref().map_or(u32::MAX, LabHandle::number);
-    courses::loaded().inspect(|courses| (courses.was_drawn)(send));
+/// The page of a run has been drawn. The run may be behind a page that does not show it.
+pub(crate) fn run_was_drawn(lab: &LabHandle) {
+    courses::loaded().inspect(|courses| (courses.was_drawn)());
     if let Some(chunk) = results::loaded().filter(|_| waiting_results::is_over()) {
         (chunk.note)();
-    } else if lab.as_ref().is_some_and(waiting_results::watch) && !NEEDS_RESULTS.replace(true) {
+    } else if shown_run::lab().as_ref().is_some_and(waiting_results::watch) {
         Timeout::new(0, || spawn_local(clock::repeat_until_done(load_results))).forget();
-    } else if ASKED_FOR_RESULTS.replace(number) != number {
+    } else if !lab.memory::<Watched>().has_asked.replace(true) {
         let task = async {
             load_results().await;
         };
@@ -141,13 +135,13 @@ async fn load_results() -> bool {
     true
 }
 
-/// The page of a swarm has been drawn. `epoch` rises with every swarm that it opens.
-pub(crate) fn swarm_was_drawn(swarm: &SwarmSession, epoch: u32, send: &Callback<UserAction>) {
-    courses::loaded().inspect(|courses| (courses.was_drawn)(send));
-    story_results::note_swarm(swarm, epoch);
+/// The page of a swarm has been drawn. The memory is that of the swarm.
+pub(crate) fn swarm_was_drawn(swarm: &SwarmSession, memory: &Memory) {
+    courses::loaded().inspect(|courses| (courses.was_drawn)());
+    story_results::note_swarm(swarm, memory);
 }
 
-/// The page of a swarm gives way to that of a run.
-pub(crate) fn swarm_is_gone() {
-    story_results::forget_swarm();
+/// Goes to what lies after the story in a course, or else before it; `false` if there is nothing.
+pub(crate) fn turn_page(forward: bool, send: &Callback<UserAction>) -> bool {
+    courses::loaded().is_some_and(|courses| (courses.turn_page)(forward, send))
 }

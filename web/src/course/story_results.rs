@@ -3,63 +3,59 @@
 use super::tour_results;
 use crate::actions::course_place;
 use crate::opening::host_results;
+use crate::state::memory::Memory;
 use crate::state::{progress, shown_run};
 use faultline_analysis::swarm::SwarmSession;
 use faultline_teaching::course::{Item, StoryResult};
 use faultline_wasm::result_message::changes;
 use std::cell::{Cell, RefCell};
 
-/// A session that the page has opened, by its number.
-#[derive(Clone, Copy, PartialEq)]
-enum Opened {
-    Run(u32),
-    Swarm(u32),
-}
-
-thread_local! {
-    /// The session that was looked at last, and the revision of its results.
-    static SEEN: Cell<Option<(Opened, u32)>> = const { Cell::new(None) };
-    /// What the host was told of that session.
-    static TOLD: RefCell<Option<StoryResult>> = const { RefCell::new(None) };
+/// What has been noted of the story of one run or swarm.
+#[derive(Default)]
+pub(super) struct Noted {
+    /// The revision of its results that was looked at last.
+    revision: Cell<Option<u32>>,
+    /// What the host was told of them.
+    told: RefCell<Option<StoryResult>>,
 }
 
 /// Looks at the run that is shown.
 pub(super) fn note_run() {
     let Some(lab) = shown_run::lab() else { return };
+    let noted = lab.memory::<Noted>();
     let revision = lab.read(|session| session.story().results_revision());
-    if has_changed(Opened::Run(lab.number()), revision) && revision > 0 {
-        note(shown_run::result());
+    if noted.advance_to(revision) && revision > 0 {
+        note(&noted, shown_run::result());
     }
     tour_results::note_step(&lab);
 }
 
 /// Looks at the swarm that is shown.
-pub(super) fn note_swarm(swarm: &SwarmSession, epoch: u32) {
-    let revision = swarm.results_revision();
-    if has_changed(Opened::Swarm(epoch), revision) {
+pub(super) fn note_swarm(swarm: &SwarmSession, memory: &Memory) {
+    let (noted, revision) = (memory.get::<Noted>(), swarm.results_revision());
+    if noted.advance_to(revision) {
         shown_run::set_swarm(Some(swarm));
-        note(shown_run::result().filter(|_| revision > 0));
+        note(&noted, shown_run::result().filter(|_| revision > 0));
     }
 }
 
-/// The next page of swarms counts its epochs anew.
-pub(super) fn forget_swarm() {
-    SEEN.set(None);
-    shown_run::set_swarm(None);
-}
-
-fn has_changed(session: Opened, revision: u32) -> bool {
-    let before = SEEN.replace(Some((session, revision)));
-    if before.is_none_or(|(seen, _)| seen != session) {
-        TOLD.set(None);
+impl Noted {
+    /// Tells the host of a result that has waited, and that had this revision.
+    pub(super) fn tell_late(&self, revision: u32, result: &StoryResult) {
+        if self.advance_to(revision) {
+            self.tell(result);
+        }
     }
-    before != Some((session, revision))
-}
 
-/// Tells the host of a result that has waited, with the number of its run and its revision.
-pub(super) fn tell_late((run, revision): (u32, u32), result: &StoryResult) {
-    if has_changed(Opened::Run(run), revision) {
-        tell(result);
+    /// Returns whether the revision is another one than the last.
+    fn advance_to(&self, revision: u32) -> bool {
+        self.revision.replace(Some(revision)) != Some(revision)
+    }
+
+    fn tell(&self, result: &StoryResult) {
+        let now = host_results::as_told(result.clone());
+        let told = self.told.replace(Some(now.clone())).filter(|told| told.key == result.key);
+        changes(told.as_ref(), &now).iter().for_each(host_results::tell);
     }
 }
 
@@ -69,15 +65,9 @@ pub(super) fn is_listed(result: &StoryResult) -> bool {
     !result.key.starts_with("own/")
 }
 
-fn tell(result: &StoryResult) {
-    let now = host_results::as_told(result.clone());
-    let told = TOLD.replace(Some(now.clone())).filter(|told| told.key == result.key);
-    changes(told.as_ref(), &now).iter().for_each(host_results::tell);
-}
-
-fn note(result: Option<StoryResult>) {
+fn note(noted: &Noted, result: Option<StoryResult>) {
     let Some(result) = result else { return };
-    tell(&result);
+    noted.tell(&result);
     let place = course_place::open();
     let item = place.as_ref().and_then(|place| place.item.downcast_ref::<Item>());
     if let Some(tour) = shown_run::TOUR.get() {

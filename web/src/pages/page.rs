@@ -3,7 +3,6 @@
 
 use super::open_from_address::leave_page;
 use super::{left_runs, page_turn, swarm};
-use crate::actions::page_turn::go_beyond_story;
 use crate::actions::scenario_request::{OpeningStatus, ScenarioRequest};
 use crate::actions::user_actions::{Dialog, Panel, UserAction};
 use crate::actions::{course_place, handover};
@@ -12,6 +11,7 @@ use crate::browser::address_bar::AddressBar;
 use crate::browser::history;
 use crate::browser::page_url::{self, ViewOptions};
 use crate::browser::unsaved_work::{self, Unsaved};
+use crate::course;
 use crate::dialog::OpenDialog;
 use crate::opening::host_page::{HostPage, ReceivedRequest};
 use crate::opening::scenario_loading::{open_request, request_fragment, unknown_part};
@@ -124,7 +124,7 @@ pub(super) trait Page {
 
     /// A key of a clicker has led beyond the story, or there is none.
     fn leave_story(&mut self, forward: bool) {
-        if !go_beyond_story(forward) {
+        if !course::turn_page(forward, &self.common().send.clone()) {
             page_turn::pass_to_host(if forward { "PageDown" } else { "PageUp" });
         }
     }

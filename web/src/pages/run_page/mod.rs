@@ -262,7 +262,7 @@ impl Component for RunPage {
                 ctx.link().callback(|()| Msg::GlossaryLoaded),
             );
         }
-        course::run_was_drawn(&self.common.send);
+        course::run_was_drawn(&self.lab);
     }
 
     fn destroy(&mut self, _: &Context<Self>) {

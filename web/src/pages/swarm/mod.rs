@@ -37,7 +37,9 @@ use crate::pages::listen::listen;
 use crate::pages::page::{CommonState, Page};
 use crate::pages::page_turn::pass_to_host;
 use crate::state::lab_handle::is_change;
+use crate::state::memory::Memory;
 use crate::state::playable::Playable;
+use crate::state::shown_run;
 use faultline_analysis::swarm::SwarmSession;
 use faultline_explain::playground::ControlRow;
 use faultline_explain::settings::{Setting, SettingRow};
@@ -84,6 +86,8 @@ pub(crate) struct SwarmPage {
     knob_controls: OnceCell<Vec<ControlRow>>,
     /// Rises with every scenario that is opened.
     epoch: u32,
+    /// What the parts of the page remember about the swarm.
+    memory: Memory,
     /// The revision of the session that was drawn last.
     drawn_revision: u64,
     shortcuts: bool,
@@ -215,6 +219,7 @@ impl Component for SwarmPage {
             size_control: OnceCell::new(),
             knob_controls: OnceCell::new(),
             epoch: 0,
+            memory: Memory::default(),
             drawn_revision: 0,
             shortcuts: shortcuts_enabled(),
             glossary: false,
@@ -288,11 +293,11 @@ impl Component for SwarmPage {
                 glossary::fetch_later(true, ctx.link().callback(|()| Msg::GlossaryLoaded));
             }
         }
-        course::swarm_was_drawn(&self.swarm, self.epoch, &self.common.send);
+        course::swarm_was_drawn(&self.swarm, &self.memory);
     }
 
     fn destroy(&mut self, _: &Context<Self>) {
-        course::swarm_is_gone();
+        shown_run::set_swarm(None);
     }
 }
 

@@ -48,6 +48,7 @@ impl Page for SwarmPage {
                 self.size_control.take();
                 self.knob_controls.take();
                 self.epoch += 1;
+                self.memory = Default::default();
                 self.painter.invalidate();
                 self.common.dialog = Default::default();
                 self.common.banner = difference;
