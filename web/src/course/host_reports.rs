@@ -6,7 +6,7 @@
 use super::overflow;
 use super::screen::ReachedScreen;
 use crate::opening::host_results;
-use crate::state::progress::{self, Keeper, Watcher, keeper};
+use crate::state::progress::{self, Change, Keeper, Watcher, keeper};
 use faultline_teaching::course::Progress;
 use faultline_wasm::result_message::ResultMessage;
 use gloo::events::{EventListener, EventListenerOptions};
@@ -28,13 +28,13 @@ impl HostReports {
     pub(super) fn new() -> Self {
         let has_reader_acted = Rc::new(Cell::new(false));
         let has_acted = Rc::clone(&has_reader_acted);
-        let changes = Watcher::new(Callback::from(move |()| report(has_acted.get())));
+        let changes = Watcher::new(Callback::from(move |change| report(has_acted.get(), change)));
         let actions = ACTIONS.map(|name| {
             let has_acted = Rc::clone(&has_reader_acted);
             let first = EventListenerOptions::run_in_capture_phase();
             EventListener::new_with_options(&gloo::utils::window(), name, first, move |event| {
                 if event.is_trusted() && !has_acted.replace(true) && keeper() != Keeper::Host {
-                    report(true);
+                    report(true, Change::Work);
                 }
             })
         });
@@ -43,11 +43,11 @@ impl HostReports {
 
     /// Reports the progress although it has not changed.
     pub(super) fn report(&self) {
-        report(self.has_reader_acted.get());
+        report(self.has_reader_acted.get(), Change::Work);
     }
 }
 
-fn report(has_reader_acted: bool) {
+fn report(has_reader_acted: bool, change: Change) {
     let Some(ReachedScreen { screen, .. }) =
         host_results::host().and_then(|_| ReachedScreen::latest())
     else {
@@ -58,7 +58,7 @@ fn report(has_reader_acted: bool) {
     let progress = if may_tell { progress::current() } else { Progress::default() };
     let mut message = ResultMessage::progress(open, &progress, screen.item());
     if let ResultMessage::Progress(report) = &mut message {
-        report.moved = progress::is_moving();
+        report.moved = change == Change::Place;
         if has_reader_acted && report.improvable && !report.moved {
             overflow::keep(open, &progress);
         }

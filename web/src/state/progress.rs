@@ -12,7 +12,7 @@ use crate::browser::persistence::ends_with_browser;
 use crate::browser::unsaved_work::{self, Unsaved};
 use faultline_teaching::course::{Progress, StudentId};
 use gloo::events::EventListener;
-use std::cell::{Cell, RefCell};
+use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 use yew::prelude::*;
 
@@ -29,6 +29,15 @@ pub(crate) enum Keeper {
     Host,
     /// Only in this tab: the storage is denied or full.
     Tab,
+}
+
+/// What a [`Watcher`] is told about a change.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Change {
+    /// Anything may have changed.
+    Work,
+    /// The reader has only moved to another step of a tour.
+    Place,
 }
 
 #[derive(Default)]
@@ -50,8 +59,7 @@ struct Record {
 thread_local! {
     static RECORD: RefCell<Record> =
         RefCell::new(Record { key: Some(KEYS[0]), ..Record::default() });
-    static WATCHERS: RefCell<Vec<Weak<Callback<()>>>> = const { RefCell::new(Vec::new()) };
-    static IS_MOVING: Cell<bool> = const { Cell::new(false) };
+    static WATCHERS: RefCell<Vec<Weak<Callback<Change>>>> = const { RefCell::new(Vec::new()) };
 }
 
 impl Record {
@@ -106,10 +114,19 @@ pub(crate) fn current() -> Progress {
     RECORD.with_borrow_mut(Record::read)
 }
 
-/// Changes the progress and keeps it. `change` returns whether it has changed anything.
-pub(crate) fn change(change: impl FnOnce(&mut Progress) -> bool) {
+/// Changes the progress and keeps it. `set` returns whether it has changed anything.
+pub(crate) fn change(set: impl FnOnce(&mut Progress) -> bool) {
+    apply(Change::Work, set);
+}
+
+/// Like [`change`], for a change of nothing but the reader's place in a tour.
+pub(crate) fn change_place(set: impl FnOnce(&mut Progress) -> bool) {
+    apply(Change::Place, set);
+}
+
+fn apply(change: Change, set: impl FnOnce(&mut Progress) -> bool) {
     let mut progress = current();
-    if change(&mut progress) {
+    if set(&mut progress) {
         RECORD.with_borrow_mut(|record| record.write(progress));
         let lasts = match keeper() {
             Keeper::Browser => !ends_with_browser(),
@@ -117,23 +134,11 @@ pub(crate) fn change(change: impl FnOnce(&mut Progress) -> bool) {
             Keeper::Tab => false,
         };
         // A guess in a figure or a step in a tour is no reason to keep a reader from leaving.
-        if lasts || course_place::open().is_some() && !is_moving() {
+        if lasts || course_place::open().is_some() && change == Change::Work {
             unsaved_work::set(Unsaved::Progress, !lasts);
         }
-        tell_watchers();
+        tell_watchers(change);
     }
-}
-
-/// Like [`change`], for a change of nothing but the reader's place in a tour.
-pub(crate) fn change_place(set: impl FnOnce(&mut Progress) -> bool) {
-    IS_MOVING.set(true);
-    change(set);
-    IS_MOVING.set(false);
-}
-
-/// Whether the change of which a [`Watcher`] is being told comes from [`change_place`].
-pub(crate) fn is_moving() -> bool {
-    IS_MOVING.get()
 }
 
 /// Changes which program is handed in for the item with this key, and notes when that was.
@@ -151,7 +156,7 @@ pub(crate) fn change_program(key: &str, set: impl FnOnce(&mut Progress) -> bool)
 /// stored with the reader's next change.
 pub(crate) fn change_without_storing(change: impl FnOnce(&mut Progress) -> bool) {
     if RECORD.with_borrow_mut(|record| change(&mut record.unsaved)) {
-        tell_watchers();
+        tell_watchers(Change::Work);
     }
 }
 
@@ -161,7 +166,7 @@ pub(crate) fn resume(progress: Option<Progress>, name: Option<String>) {
     change_owner(unsaved.platform_student().map(StudentId::as_str));
     unsaved_work::set(Unsaved::Progress, false);
     RECORD.set(Record { unsaved, name, is_kept_by_host: true, ..Record::default() });
-    tell_watchers();
+    tell_watchers(Change::Work);
 }
 
 /// Where the progress lasts.
@@ -184,7 +189,7 @@ pub(crate) fn needs_own_tab() -> bool {
 /// The student has chosen to work in the frame nevertheless.
 pub(crate) fn stay_in_frame() {
     RECORD.with_borrow_mut(|record| record.stays_in_frame = true);
-    tell_watchers();
+    tell_watchers(Change::Work);
 }
 
 /// The name that the student has typed, or that the host has given.
@@ -202,32 +207,33 @@ pub(crate) fn set_student_name(name: &str) {
 
 /// Calls a callback whenever this tab or another one changes the progress, until it is dropped.
 pub(crate) struct Watcher {
-    _callback: Rc<Callback<()>>,
+    _callback: Rc<Callback<Change>>,
     _other_tabs: EventListener,
 }
 
 impl Watcher {
-    pub(crate) fn new(on_change: Callback<()>) -> Self {
+    pub(crate) fn new(on_change: Callback<Change>) -> Self {
         let callback = Rc::new(on_change.clone());
         WATCHERS.with_borrow_mut(|watchers| {
             watchers.retain(|watcher| watcher.strong_count() > 0);
             watchers.push(Rc::downgrade(&callback));
         });
         let window = gloo::utils::window();
-        let other_tabs = EventListener::new(&window, "storage", move |_| on_change.emit(()));
+        let other_tabs =
+            EventListener::new(&window, "storage", move |_| on_change.emit(Change::Work));
         Self { _callback: callback, _other_tabs: other_tabs }
     }
 }
 
-fn tell_watchers() {
+fn tell_watchers(change: Change) {
     let watchers = WATCHERS.with_borrow(Clone::clone);
-    watchers.iter().filter_map(Weak::upgrade).for_each(|watcher| watcher.emit(()));
+    watchers.iter().filter_map(Weak::upgrade).for_each(|watcher| watcher.emit(change));
 }
 
 /// The progress, for a component that is drawn again when it changes.
 #[hook]
 pub(crate) fn use_progress() -> Progress {
     let redraw = use_force_update();
-    use_memo((), |()| Watcher::new(Callback::from(move |()| redraw.force_update())));
+    use_memo((), |()| Watcher::new(Callback::from(move |_| redraw.force_update())));
     current()
 }

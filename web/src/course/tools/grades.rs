@@ -27,6 +27,8 @@ const SLICE_MS: f64 = 100.0;
 /// The grading of one course. It lasts while the teacher looks at other pages, and is not stored.
 struct Grading {
     open: OpenCourse,
+    /// The table that has shown it last.
+    table: Scope<Grades>,
     book: Gradebook,
     waiting: VecDeque<NamedFile>,
     /// They are graded again if the teacher's file replaces the students' copy of the course.
@@ -73,9 +75,6 @@ impl Grading {
 
 thread_local! {
     static GRADING: RefCell<Option<Grading>> = const { RefCell::new(None) };
-    /// The table that is shown.
-    static TABLE: RefCell<Option<Scope<Grades>>> = const { RefCell::new(None) };
-    static IS_WORKING: Cell<bool> = const { Cell::new(false) };
 }
 
 fn with_grading<R>(work: impl FnOnce(&mut Grading) -> R) -> Option<R> {
@@ -83,12 +82,13 @@ fn with_grading<R>(work: impl FnOnce(&mut Grading) -> R) -> Option<R> {
 }
 
 /// Begins with an empty table.
-fn begin(open: &OpenCourse) -> Result<(), String> {
+fn begin(open: &OpenCourse, table: &Scope<Grades>) -> Result<(), String> {
     GRADING.set(None);
     unsaved_work::set(Unsaved::Grades, false);
     let book = Gradebook::new(Course::clone(open)).map_err(|error| error.to_string())?;
     GRADING.set(Some(Grading {
         open: open.clone(),
+        table: table.clone(),
         book,
         waiting: VecDeque::new(),
         graded: Vec::new(),
@@ -99,8 +99,12 @@ fn begin(open: &OpenCourse) -> Result<(), String> {
 }
 
 fn add(files: Vec<NamedFile>) {
-    with_grading(|it| it.waiting.extend(files.into_iter().filter(|it| !is_ignored_file(&it.name))));
-    if !IS_WORKING.replace(true) {
+    let begins = with_grading(|grading| {
+        let was_idle = grading.waiting.is_empty();
+        grading.waiting.extend(files.into_iter().filter(|it| !is_ignored_file(&it.name)));
+        was_idle && !grading.waiting.is_empty()
+    });
+    if begins == Some(true) {
         spawn_local(work());
     }
 }
@@ -108,7 +112,7 @@ fn add(files: Vec<NamedFile>) {
 /// Grades the files that wait. Each stays the first in line until it is graded.
 async fn work() {
     let redraw =
-        || TABLE.with_borrow(Clone::clone).inspect(|table| table.send_message(Msg::Redraw));
+        || with_grading(|it| it.table.clone()).inspect(|table| table.send_message(Msg::Redraw));
     let mut drawn_ms = now_ms();
     while let Some(file) = with_grading(|it| it.waiting.front().cloned()).flatten() {
         let bytes = file.read().await;
@@ -127,7 +131,6 @@ async fn work() {
             drawn_ms = now_ms();
         }
     }
-    IS_WORKING.set(false);
     redraw();
 }
 
@@ -163,8 +166,8 @@ impl Component for Grades {
     fn create(ctx: &Context<Self>) -> Self {
         let Props { open, files, .. } = ctx.props();
         let goes_on = with_grading(|it| *it.open == **open) == Some(true);
-        let problem = if goes_on { None } else { begin(open).err() };
-        TABLE.set(Some(ctx.link().clone()));
+        let problem = if goes_on { None } else { begin(open, ctx.link()).err() };
+        with_grading(|grading| grading.table = ctx.link().clone());
         add_with_roster(ctx, files.0.take());
         Self { problem }
     }
@@ -198,7 +201,7 @@ impl Component for Grades {
                     unsaved_work::set(Unsaved::Grades, false);
                 }
             }
-            Msg::Clear => self.problem = begin(open).err(),
+            Msg::Clear => self.problem = begin(open, ctx.link()).err(),
             Msg::Redraw => {}
         }
         true
