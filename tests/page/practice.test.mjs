@@ -21,6 +21,9 @@ test("a student practises a problem, and a teacher prints it as an exam", async 
   await page.getByRole("radio", { name: "blue" }).check();
   await button(page, "Check answer").click();
   await page.getByText("Have another look.").waitFor();
+  await page.reload();
+  await page.getByText("Have another look.").waitFor();
+  await page.getByText("0 of 1 right on the first try").waitFor();
   await page.getByRole("radio", { name: "violet" }).check();
   await page.getByRole("status").getByText("compare their ballots").waitFor();
   await button(page, "Check answer").click();
@@ -77,6 +80,8 @@ slowTest("a practice course gives hints and more tries, but scores the first ans
   await check(98);
   await page.getByText("Find every server that can win").waitFor();
   for (let index = 1; index <= 7 && !(await solution.count()); index++) await check(index);
+  await page.getByText("That’s right.").waitFor();
+  await page.reload();
   await page.getByText("That’s right.").waitFor();
   await link(page, "Go on").click();
   await page.getByText(/1 of 1 done · 0 of 1 point/).waitFor();

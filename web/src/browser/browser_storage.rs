@@ -146,6 +146,11 @@ pub(crate) fn tab_storage() -> Option<Storage> {
     Some(Storage { all: web_sys::window()?.session_storage().ok()??, prefix })
 }
 
+/// The storage of this tab, unless the page is in a frame: the frames of a page would share it.
+pub(crate) fn unshared_tab_storage() -> Option<Storage> {
+    tab_storage().filter(|_| !page_url::is_framed())
+}
+
 /// Stores work of the user, and asks the browser to keep it; `None` if it cannot be stored.
 pub(crate) fn save_work(key: &str, text: &str) -> Option<()> {
     let storage = local_storage()?;

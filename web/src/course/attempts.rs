@@ -1,16 +1,22 @@
-//! The student's tries at problems that allow several. They last until the page is reloaded.
+//! The student's tries at problems that allow several. They last as long as the tab, or in
+//! a frame until that is reloaded.
 //!
 //! A problem is identified by the name of its form.
 
+use crate::browser::browser_storage::unshared_tab_storage;
+use faultline_scenario::read_json;
 use faultline_teaching::problem::{Answer, Problem};
+use serde::{Deserialize, Serialize};
 use std::cell::RefCell;
 
+const KEY: &str = "faultline-attempts";
+
 thread_local! {
-    static ATTEMPTS: RefCell<Vec<Attempt>> = const { RefCell::new(Vec::new()) };
+    static ATTEMPTS: RefCell<Vec<Attempt>> = RefCell::new(stored().unwrap_or_default());
 }
 
 /// The student's work on one variant.
-#[derive(Clone)]
+#[derive(Clone, Serialize, Deserialize)]
 pub(super) struct Attempt {
     form: String,
     was_right_at_once: bool,
@@ -37,6 +43,9 @@ pub(super) fn note(form: &str, problem: &Problem, answer: Option<Answer>) {
             all.push(Attempt { form, was_right_at_once: is_right, answer, is_over });
         }
     });
+    let json = ATTEMPTS.with_borrow(serde_json::to_string).expect("attempts can be written");
+    // If this fails, they last until the page is reloaded.
+    let _ = unshared_tab_storage().map(|storage| storage.set_item(KEY, &json));
 }
 
 /// Of the forms whose names have this prefix: how many were right at once, and how many were tried.
@@ -45,4 +54,8 @@ pub(super) fn count(prefix: &str) -> (usize, usize) {
         let attempts = all.iter().filter(|attempt| attempt.form.starts_with(prefix));
         (attempts.clone().filter(|attempt| attempt.was_right_at_once).count(), attempts.count())
     })
+}
+
+fn stored() -> Option<Vec<Attempt>> {
+    read_json(&unshared_tab_storage()?.get_item(KEY).ok()??).ok()
 }

@@ -79,7 +79,10 @@ fn view_problem(
     let note = {
         let (item, problem, form) = (item.clone(), Rc::clone(problem), form.clone());
         Callback::from(move |answer: Option<Answer>| {
-            attempts::note(&form, &problem, answer.clone());
+            // An attempt says whether it was right, which graded homework withholds.
+            if is_practice {
+                attempts::note(&form, &problem, answer.clone());
+            }
             match answer {
                 Some(first) if !has_more_tries => {
                     progress::change(|it| it.note_answer(&item, &problem, &first));

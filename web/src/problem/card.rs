@@ -37,7 +37,7 @@ pub(crate) struct Props {
     pub(crate) is_closed: bool,
     /// Called with each submitted answer that can be read.
     pub(crate) on_answer: Callback<Answer>,
-    /// The name under which the fields are kept until the problem is closed.
+    /// The name under which the fields are kept until they are submitted.
     #[prop_or_default]
     pub(crate) form: String,
     /// Buttons and remarks below the feedback.
@@ -105,7 +105,11 @@ impl Component for ProblemCard {
             Msg::Submit => {
                 self.was_submitted = true;
                 match problem.read(&self.typed) {
-                    Ok(answer) => on_answer.emit(answer),
+                    Ok(answer) => {
+                        // The answer fills the fields from now on, in any language.
+                        TypedTexts::InBrowser.forget(form);
+                        on_answer.emit(answer);
+                    }
                     Err(unreadable) => self.unreadable = Some(unreadable),
                 }
             }
