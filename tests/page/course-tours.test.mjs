@@ -45,10 +45,16 @@ test("two tours are resumed, handed in, and graded alike in page and terminal", 
   const forAnswers = await score(page);
   await button(page, "Show me (0 points)").click();
   await readTourUntil(page, page.locator(".exercise.done"));
+  await page.reload();
+  await page.locator(".exercise.done.shown").waitFor();
   assert.equal(await score(page), forAnswers);
   await button(page, "Try again").click();
   await solve(page);
   await page.reload();
+  await page.locator(".exercise.done").waitFor();
+  const address = page.url();
+  await page.goto("about:blank");
+  await page.goto(address);
   await page.getByText("You have already solved this").waitFor();
   assert.equal(await score(page), forAnswers + 1);
 
@@ -56,7 +62,11 @@ test("two tours are resumed, handed in, and graded alike in page and terminal", 
   await button(page, "Go to the next item").click();
   await bar(page).getByText("2 of 2", { exact: true }).waitFor();
   await answerInTour(page);
-  await readTourUntil(page, page.locator(".tour :is(.decided, .question .verdict)"));
+  const verdict = page.locator(".tour :is(.decided, .question .verdict)");
+  await readTourUntil(page, verdict);
+  const said = await verdict.first().innerText();
+  await page.reload();
+  assert.equal(await verdict.first().innerText(), said);
   await link(page, "Hand in").click();
   await page.locator(".receipt-name:focus").fill("Ada");
   const points = Number(/· (\d+)/.exec(await page.locator(".course-standing").innerText())?.[1]);
@@ -85,6 +95,8 @@ test("in graded homework a task is skipped or run, but never shown", async (t) =
   await readTourUntil(page, task(page));
   await button(page, "Skip this task").waitFor();
   await solve(page);
+  await page.reload();
+  await page.locator(".exercise.done").waitFor();
   assert.equal(await page.getByText("not available while graded").count(), 0);
   assert.deepEqual(await axeViolations(page), []);
   await readTourUntil(page, button(page, "Finish and hand in"));

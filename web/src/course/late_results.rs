@@ -1,7 +1,7 @@
 //! Notes the results that have waited for this chunk: see `waiting_results.rs`.
 
 use super::waiting_results::{self, WaitingResult};
-use super::{story_results, tour_results};
+use super::{bookmarks, story_results, tour_results};
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::tour_place::TourPlace;
 use crate::opening::scenario_loading::{LoadOutcome, load_and_read};
@@ -24,6 +24,7 @@ enum Failure {
 /// Notes them in their order, because the first answer counts: those of earlier visits and of other
 /// tabs, then those of this visit, and then the run that is shown.
 pub(super) async fn catch_up() {
+    bookmarks::keep_when_left();
     for (line, _guard) in WaitingWork::RESULTS.lines() {
         if !waiting_results::has(&line)
             && !matches!(note_line(&line).await, Err(Failure::Unavailable))

@@ -7,6 +7,7 @@
 
 mod attempts;
 mod bar;
+mod bookmarks;
 mod files;
 mod first_answer;
 mod following;
@@ -37,6 +38,7 @@ use crate::actions::concepts_page::ConceptsPage;
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::tour_place::TourPlace;
 use crate::actions::user_actions::UserAction;
+use crate::browser::browser_storage::unshared_tab_storage;
 use crate::browser::chunk::chunk;
 use crate::browser::clock;
 use crate::concepts::{self, HtmlAroundRun, PlaceProps};
@@ -51,6 +53,9 @@ use std::pin::Pin;
 use waiting_results::Watched;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
+
+/// The key in the tab's storage of the bookmark with which the page was left.
+const BOOKMARK_KEY: &str = "faultline-bookmark";
 
 /// The functions of the chunk `courses`.
 pub(crate) struct CoursesChunk {
@@ -75,10 +80,14 @@ pub(crate) struct ResultsChunk {
     note: fn(),
     /// Notes what the reader has done before the chunk was there.
     catch_up: fn() -> Pin<Box<dyn Future<Output = ()>>>,
+    resume: fn(&str, &LabHandle, Option<TourPlace>),
 }
 
-static RESULTS: ResultsChunk =
-    ResultsChunk { note: story_results::note_run, catch_up: || Box::pin(late_results::catch_up()) };
+static RESULTS: ResultsChunk = ResultsChunk {
+    note: story_results::note_run,
+    catch_up: || Box::pin(late_results::catch_up()),
+    resume: bookmarks::resume,
+};
 
 chunk!(courses, crate::course::COURSES, crate::course::CoursesChunk);
 chunk!(results, crate::course::RESULTS, crate::course::ResultsChunk);
@@ -104,6 +113,20 @@ pub(crate) fn view_place(props: &PlaceProps<'_>) -> HtmlAroundRun {
 /// The bar above an item of a course.
 pub(crate) fn bar(send: &Callback<UserAction>) -> Html {
     courses::loaded().map(|courses| (courses.bar)(send)).unwrap_or_default()
+}
+
+/// After a reload, gives the first run its reader's answers and their attempt at a task back. Call
+/// it once its place in a course is entered and it has been started, and before it is drawn.
+pub(crate) async fn resume_reading(lab: &LabHandle, tour: Option<TourPlace>) {
+    let Some(storage) = unshared_tab_storage() else { return };
+    let Ok(Some(json)) = storage.get_item(BOOKMARK_KEY) else { return };
+    // It is used only once, so one that crashes the page cannot lock the reader out.
+    if storage.remove_item(BOOKMARK_KEY).is_ok()
+        && load_results().await
+        && let Some(chunk) = results::loaded()
+    {
+        (chunk.resume)(&json, lab, tour);
+    }
 }
 
 /// The page of a run is about to draw this run. What its questions say depends on it.

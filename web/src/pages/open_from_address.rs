@@ -105,6 +105,7 @@ async fn show(
     }
     let props = run_page(scenario, Screen::of(request), view_options, banner)?;
     note_sender(&props.lab, request);
+    course::resume_reading(&props.lab, request.tour).await;
     match props.screen {
         Screen::Lab => first_paint::render(props).await,
         // The shell has none of the other layouts.

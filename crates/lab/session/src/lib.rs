@@ -25,4 +25,4 @@ pub use session::story::task::{TaskState, TaskView};
 pub use session::story::view::{QuestionView, StepView, StoryPhase, StoryView, TaskSummary};
 pub use session::story::{Story, captions, moves, open_task};
 pub use session::timeline::Timeline;
-pub use session::{Session, describe, saved};
+pub use session::{Bookmark, Session, describe, saved};

@@ -5,7 +5,7 @@ use crate::state::playable::Playable;
 use faultline_scenario::{Error, Input};
 use faultline_session::captions::{self, ReaderState, Telling};
 use faultline_session::moves::{self, Reaction};
-use faultline_session::{StoryPhase, StoryView, open_task};
+use faultline_session::{Bookmark, StoryPhase, StoryView, open_task};
 
 impl LabHandle {
     /// What the reader sees of the run's story, or of the one it had before its settings changed.
@@ -32,6 +32,11 @@ impl LabHandle {
     /// See `Session::take_story`.
     pub(crate) fn take_story(&self, scenario: &faultline_scenario::Scenario) -> bool {
         self.session_mut().take_story(scenario)
+    }
+
+    /// See `Session::resume`.
+    pub(crate) fn resume_reading(&self, bookmark: &Bookmark) {
+        self.session_mut().resume(bookmark);
     }
 
     /// Goes on or back in the story. Returns whether it has anything in that direction.

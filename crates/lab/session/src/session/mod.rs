@@ -7,6 +7,7 @@ pub(crate) mod timeline;
 pub(crate) mod playback;
 pub mod story;
 
+mod bookmark;
 mod execution;
 mod editing;
 mod following;
@@ -24,6 +25,8 @@ pub(crate) mod display_state;
 pub mod network_gestures;
 
 pub mod saved;
+
+pub use bookmark::Bookmark;
 
 use crate::session::playback::Playback;
 use crate::session::story::{Story, StoryReader};

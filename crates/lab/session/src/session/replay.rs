@@ -52,7 +52,7 @@ pub fn run_of_solution(
 }
 
 /// A story at its beginning, whose positions count steps.
-fn untouched(story: &Scenario) -> Scenario {
+pub(super) fn untouched(story: &Scenario) -> Scenario {
     let mut story = Scenario {
         counting: Counting::Steps,
         library_id: String::new(),
@@ -81,6 +81,21 @@ impl Session {
 }
 
 fn replay(session: &mut Session, solution: &Solution, step: usize) -> Result<bool, String> {
+    let is_timed_by_hand = replay_moves(session, solution, step)?;
+    // The author may since have added a solution, with which a gesture takes some time.
+    if let Some(time) = session.story().time_of_goal().filter(|time| *time > session.timeline.now())
+    {
+        replay_command(session, Command::RunTo(time))?;
+    }
+    session.story().check_task(step).map(|()| is_timed_by_hand)
+}
+
+/// Makes the interventions and goes to their moment. Returns whether one was timed by hand.
+pub(super) fn replay_moves(
+    session: &mut Session,
+    solution: &Solution,
+    step: usize,
+) -> Result<bool, String> {
     session.catch_up();
     session.reader.begin_replay();
     // A task may start before its step, but only for a reader who has been there.
@@ -105,12 +120,7 @@ fn replay(session: &mut Session, solution: &Solution, step: usize) -> Result<boo
             session.timeline.branch_run().play.stored(Counting::Steps, session.timeline.moment());
     }
     replay_to(session, solution.moment, earliest)?;
-    // The author may since have added a solution, with which a gesture takes some time.
-    if let Some(time) = session.story().time_of_goal().filter(|time| *time > session.timeline.now())
-    {
-        replay_command(session, Command::RunTo(time))?;
-    }
-    session.story().check_task(step).map(|()| is_timed_by_hand)
+    Ok(is_timed_by_hand)
 }
 
 /// Plays on to exactly this stored moment.
@@ -131,7 +141,7 @@ fn replay_to(session: &mut Session, moment: Moment, earliest: Moment) -> Result<
     if reached == moment && is_in_run { Ok(()) } else { Err(DOES_NOT_FIT.to_owned()) }
 }
 
-fn replay_command(session: &mut Session, command: Command) -> Result<(), String> {
+pub(super) fn replay_command(session: &mut Session, command: Command) -> Result<(), String> {
     session.apply(command).map_err(|error| format!("An intervention is impossible: {error}."))?;
     session.catch_up();
     // A command that had to wait reports its failure like this.

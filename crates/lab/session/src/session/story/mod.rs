@@ -147,6 +147,16 @@ impl StoryReader {
         self.progress.skip_until(TIME_MAX);
     }
 
+    /// Hands the story back to a reader who is this far in it.
+    pub(super) fn end_replay(&mut self, progress: StoryProgress) {
+        (self.progress, self.is_replayed) = (progress, false);
+    }
+
+    /// Whether the interventions are those of the author's solution.
+    pub(super) fn shows_solution(&self) -> bool {
+        self.shows_solution
+    }
+
     /// Whether the interventions come from a receipt.
     pub(super) fn is_replayed(&self) -> bool {
         self.is_replayed

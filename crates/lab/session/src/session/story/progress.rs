@@ -89,6 +89,11 @@ impl StoryProgress {
         self.replies.get(step).copied().unwrap_or_default()
     }
 
+    /// Sets what became of the question of a step.
+    pub(crate) fn set_reply(&mut self, step: usize, reply: AnswerState) {
+        self.replies[step] = reply;
+    }
+
     /// The step that belongs to a moment. The first one is there from the beginning.
     pub fn step_at(&self, now: Time) -> usize {
         self.steps.partition_point(|step| step.at_us <= now).saturating_sub(1)

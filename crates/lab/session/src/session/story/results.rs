@@ -22,6 +22,16 @@ pub struct Solution {
     pub moment: Moment,
 }
 
+impl Solution {
+    /// The reader's interventions up to the shown moment.
+    pub(in crate::session) fn until_now(timeline: &Timeline) -> Self {
+        let mut interventions = timeline.inputs_until_now();
+        interventions.retain(|input| input.after.is_some());
+        let moment = timeline.branch_run().play.stored(Counting::Steps, timeline.moment());
+        Self { interventions, moment }
+    }
+}
+
 /// What stays of the reader's work, for each step.
 #[derive(Clone, Debug)]
 pub(crate) struct Achieved {
@@ -39,10 +49,7 @@ impl Achieved {
 
     /// Keeps the interventions up to the shown moment as the solution of a step's task.
     pub(super) fn keep_solution(&mut self, timeline: &Timeline, step: usize) {
-        let mut interventions = timeline.inputs_until_now();
-        interventions.retain(|input| input.after.is_some());
-        let moment = timeline.branch_run().play.stored(Counting::Steps, timeline.moment());
-        self.solutions[step] = Some(Solution { interventions, moment });
+        self.solutions[step] = Some(Solution::until_now(timeline));
         self.times_solved += 1;
     }
 }

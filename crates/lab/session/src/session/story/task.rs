@@ -177,7 +177,7 @@ impl<'a> Story<'a> {
     }
 
     /// The index of the step whose task the reader works on.
-    pub(super) fn step_of_task(self) -> Option<usize> {
+    pub(in crate::session) fn step_of_task(self) -> Option<usize> {
         self.current_task().map(|task| task.step)
     }
 
