@@ -80,7 +80,7 @@ fn parts(props: &Props<'_>) -> Parts {
     );
     let is_own_run = task.is_none() && playground::extent(lab, options, false).is_some();
     let chunk = playground::loaded(lab).filter(|_| is_own_run);
-    let (narration, setup) = chunk.and(following::shown()).unzip();
+    let (narration, setup) = chunk.and(following::shown(lab)).unzip();
     let telling = lab.telling();
     let explanation = match (&narration, &telling) {
         (Some(_), _) => chunk.map(|chunk| (chunk.explanation)(lab, send)),

@@ -90,7 +90,11 @@ impl Component for Controls {
         }
     }
 
-    fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {
+    fn changed(&mut self, ctx: &Context<Self>, before: &Props) -> bool {
+        if ctx.props().lab != before.lab {
+            // A value that waits was meant for the other run.
+            *self = Self::default();
+        }
         let (epoch, events) = position(ctx);
         if let Some(Waiting { id, value, since, .. }) = self.waiting.take()
             && since.0 == epoch
@@ -169,10 +173,10 @@ impl Controls {
             self.waiting = Some(Waiting { id: control.id, value, since: position(ctx), reason });
         }
         if change.is_ok() && row.value != value {
-            last_change::note(control, following::tells_of_violation());
+            last_change::note(control, following::tells_of_violation(lab));
             let before = side_effects::value_text(row, None, row.value);
             let before = [("name", row.name.as_str().into()), ("value", before.into())];
-            lab.read(|it| following::keep_chart(it, words::say("page-playground-before", &before)));
+            following::keep_chart(lab, words::say("page-playground-before", &before));
         }
         match change {
             Ok(ControlChange::Inputs(inputs)) => {

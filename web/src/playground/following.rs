@@ -17,10 +17,6 @@ use faultline_session::Session;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-thread_local! {
-    static FOLLOWED: RefCell<Followed> = RefCell::default();
-}
-
 /// The part of a playground that rarely changes while the run plays.
 #[derive(PartialEq)]
 pub(crate) struct Setup {
@@ -29,11 +25,10 @@ pub(crate) struct Setup {
     pub(crate) caution: Option<String>,
 }
 
-/// What is known of the run that is open.
+/// What is known of a run. It is part of the run's memory.
 #[derive(Default)]
 struct Followed {
-    /// Its number among the runs that this tab has opened.
-    run: u32,
+    has_begun: bool,
     /// The scenario to which *Reset* returns. A frame and a course have chosen their own.
     start: Option<Scenario>,
     /// The same with the reader's settings, if these are different.
@@ -55,34 +50,39 @@ struct Followed {
 
 /// See [`super::PlaygroundChunk::follow`].
 pub(super) fn follow(lab: &LabHandle, epoch: u32) -> bool {
-    let mut followed = FOLLOWED.take();
-    if followed.run != lab.number() {
-        followed =
-            Followed { run: lab.number(), start: lab.read(start_of), ..Followed::default() };
+    let memory = lab.memory::<RefCell<Followed>>();
+    // It is not borrowed meanwhile, because storing a goal may render the page.
+    let mut followed = memory.take();
+    if !followed.has_begun {
+        (followed.has_begun, followed.start) = (true, lab.read(start_of));
     }
     let has_changed = followed.read(lab, epoch);
-    FOLLOWED.set(followed);
+    memory.replace(followed);
     has_changed
 }
 
+fn read<R>(lab: &LabHandle, read: impl FnOnce(&Followed) -> R) -> R {
+    read(&lab.memory::<RefCell<Followed>>().borrow())
+}
+
 /// What [`follow`] has read last.
-pub(crate) fn shown() -> Option<(Rc<Narration>, Rc<Setup>)> {
-    FOLLOWED.with_borrow(|followed| followed.narration.clone().zip(followed.setup.clone()))
+pub(crate) fn shown(lab: &LabHandle) -> Option<(Rc<Narration>, Rc<Setup>)> {
+    read(lab, |followed| followed.narration.clone().zip(followed.setup.clone()))
 }
 
 /// The gist of someone else's run, until the reader does anything.
-pub(super) fn gist() -> Option<Gist> {
-    FOLLOWED.with_borrow(|followed| followed.gist.clone())
+pub(super) fn gist(lab: &LabHandle) -> Option<Gist> {
+    read(lab, |followed| followed.gist.clone())
 }
 
 /// The sentence about the control that was just moved.
-pub(super) fn change() -> Option<ToldChange> {
-    FOLLOWED.with_borrow(|followed| followed.change.clone())
+pub(super) fn change(lab: &LabHandle) -> Option<ToldChange> {
+    read(lab, |followed| followed.change.clone())
 }
 
 /// Whether the explanation that was read last tells of a violated property.
-pub(super) fn tells_of_violation() -> bool {
-    shown().is_some_and(|(narration, _)| is_broken(&narration))
+pub(super) fn tells_of_violation(lab: &LabHandle) -> bool {
+    shown(lab).is_some_and(|(narration, _)| is_broken(&narration))
 }
 
 fn is_broken(narration: &Narration) -> bool {
@@ -90,37 +90,38 @@ fn is_broken(narration: &Narration) -> bool {
 }
 
 /// See [`Followed::began_here`]. Until the run has been read, that is assumed.
-pub(super) fn began_here() -> bool {
-    FOLLOWED.with_borrow(|followed| followed.began_here || followed.setup.is_none())
+pub(super) fn began_here(lab: &LabHandle) -> bool {
+    read(lab, |followed| followed.began_here || followed.setup.is_none())
 }
 
 /// Whether the protocol's buttons are too many to share a row with the tools on a phone. One that
 /// appears later does not count, because the picture would move.
-pub(super) fn has_many_buttons() -> bool {
-    FOLLOWED.with_borrow(|followed| followed.first_buttons > Some(2))
+pub(super) fn has_many_buttons(lab: &LabHandle) -> bool {
+    read(lab, |followed| followed.first_buttons > Some(2))
 }
 
 /// Whether the settings differ from those with which the playground starts.
-pub(super) fn has_own_settings() -> bool {
-    FOLLOWED.with_borrow(|followed| followed.start_as_set.is_some())
+pub(super) fn has_own_settings(lab: &LabHandle) -> bool {
+    read(lab, |followed| followed.start_as_set.is_some())
 }
 
 /// The start of the playground, with the reader's settings or else with its own.
-pub(super) fn start(keeps_settings: bool) -> Option<Scenario> {
-    FOLLOWED.with_borrow(|followed| match &followed.start_as_set {
+pub(super) fn start(lab: &LabHandle, keeps_settings: bool) -> Option<Scenario> {
+    read(lab, |followed| match &followed.start_as_set {
         Some(start) if keeps_settings => Some(start.clone()),
         _ => followed.start.clone(),
     })
 }
 
 /// See [`Follower::take_answer`].
-pub(super) fn take_answer() -> Option<String> {
-    FOLLOWED.with_borrow_mut(|followed| followed.follower.take_answer())
+pub(super) fn take_answer(lab: &LabHandle) -> Option<String> {
+    lab.memory::<RefCell<Followed>>().borrow_mut().follower.take_answer()
 }
 
 /// See [`Follower::keep_chart`].
-pub(super) fn keep_chart(session: &Session, label: String) {
-    FOLLOWED.with_borrow_mut(|followed| followed.follower.keep_chart(session, label));
+pub(super) fn keep_chart(lab: &LabHandle, label: String) {
+    let memory = lab.memory::<RefCell<Followed>>();
+    lab.read(|session| memory.borrow_mut().follower.keep_chart(session, label));
 }
 
 /// See [`Followed::start`].
@@ -148,7 +149,7 @@ impl Followed {
     fn follow_change(&mut self, lab: &LabHandle, epoch: u32) -> bool {
         let change = lab.read(|session| {
             let now = || RunState {
-                actions: (self.run, epoch, settings::intervention_count(session)),
+                actions: (lab.number(), epoch, settings::intervention_count(session)),
                 time: session.timeline().moment().time,
                 is_paused: !session.playback().playing() && !session.story().run_has_ended(),
                 is_broken: self.narration.as_deref().is_some_and(is_broken),

@@ -2,10 +2,11 @@
 //! explanation until it has been read, the reader acts again, or a property is violated.
 
 use crate::browser::clock::now_ms;
+use crate::state::lab_handle::next_number;
 use faultline_explain::playground::{ControlRow, SentenceRow};
 use faultline_kernel::Time;
 use gloo::timers::callback::Timeout;
-use std::cell::{Cell, RefCell};
+use std::cell::RefCell;
 use yew::prelude::*;
 
 /// How long the sentence stays while the run plays.
@@ -16,10 +17,10 @@ const WAITING_MS_MAX: f64 = 30_000.0;
 thread_local! {
     /// It outlives the page, because a slider can lead from a graph to a swarm.
     static LAST: RefCell<Option<Change>> = const { RefCell::new(None) };
-    static COUNT: Cell<u32> = const { Cell::new(0) };
 }
 
 struct Change {
+    number: u32,
     /// The control as it was, and when it was moved.
     before: ControlRow,
     moved_ms: f64,
@@ -43,7 +44,7 @@ pub(crate) struct RunState {
 #[derive(Clone, PartialEq)]
 pub(crate) struct ToldChange {
     pub(crate) sentence: SentenceRow,
-    /// It counts the changes.
+    /// It tells the change from all others.
     pub(crate) number: u32,
     is_paused: bool,
 }
@@ -51,8 +52,8 @@ pub(crate) struct ToldChange {
 /// Notes that a control is about to get another value. A violation that the reader has already
 /// seen, as `was_broken` says, does not displace the sentence.
 pub(crate) fn note(before: &ControlRow, was_broken: bool) {
-    COUNT.set(COUNT.get() + 1);
-    LAST.set(Some(Change { before: before.clone(), moved_ms: now_ms(), was_broken, told: None }));
+    let (number, before) = (next_number(), before.clone());
+    LAST.set(Some(Change { number, before, moved_ms: now_ms(), was_broken, told: None }));
 }
 
 /// The sentence that is due in this state of the run. `explain` gets the control as it was, and has
@@ -76,9 +77,9 @@ pub(crate) fn follow(
     if now.is_broken && !change.was_broken {
         return None;
     }
-    let told = Some((sentence.clone(), now));
+    let (number, told) = (change.number, Some((sentence.clone(), now)));
     LAST.set(Some(Change { told, was_broken: now.is_broken, ..change }));
-    Some(ToldChange { sentence, number: COUNT.get(), is_paused: now.is_paused })
+    Some(ToldChange { sentence, number, is_paused: now.is_paused })
 }
 
 impl RunState {
@@ -97,9 +98,7 @@ pub(crate) fn use_until_read(change: Option<ToldChange>) -> Option<ToldChange> {
     use_effect_with(counting, move |counting| {
         let timer = counting.map(|number| {
             Timeout::new(READING_MS, move || {
-                if COUNT.get() == number {
-                    LAST.set(None);
-                }
+                LAST.set(LAST.take().filter(|change| change.number != number));
                 set_read.set(Some(number));
             })
         });

@@ -25,18 +25,13 @@ use crate::state::lab_handle::LabHandle;
 use controls::Controls;
 use faultline_explain::playground::ButtonRow;
 use faultline_kernel::NodeId;
-use faultline_scenario::catalogue::protocol_catalogue::load_playground;
+use faultline_scenario::catalogue::protocol_catalogue::{entry, load_playground};
 use faultline_session::StoryPhase;
 use faultline_wasm::view_options::ViewOptions;
 use following::Setup;
-use std::cell::Cell;
 use std::rc::Rc;
+use std::sync::Once;
 use yew::prelude::*;
-
-thread_local! {
-    /// The protocol whose playground was loaded last.
-    static LOADED_FOR: Cell<&'static str> = const { Cell::new("") };
-}
 
 /// How much of the playground is shown.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -65,7 +60,7 @@ pub(crate) struct PlaygroundChunk {
     /// Reads the current moment of the run with this epoch. Returns whether the view has changed.
     pub(crate) follow: fn(&LabHandle, u32) -> bool,
     /// The sentence for a request whose effect nothing else shows, once.
-    pub(crate) take_answer: fn() -> Option<String>,
+    pub(crate) take_answer: fn(&LabHandle) -> Option<String>,
     pub(crate) view: fn(&Props<'_>) -> Html,
     /// The protocol's buttons, for the toolbar of the stage.
     pub(crate) buttons: fn(&LabHandle, &Callback<UserAction>) -> Html,
@@ -81,8 +76,11 @@ pub(crate) struct PlaygroundChunk {
 
 static PLAYGROUND: PlaygroundChunk = PlaygroundChunk {
     prepare: || {
-        panel::add_styles_and_texts();
-        reached_goals::load_keeper_later(FETCH_DELAY_MS);
+        static PREPARED: Once = Once::new();
+        PREPARED.call_once(|| {
+            panel::add_styles_and_texts();
+            reached_goals::load_keeper_later(FETCH_DELAY_MS);
+        });
     },
     follow: following::follow,
     take_answer: following::take_answer,
@@ -124,18 +122,15 @@ pub(crate) fn extent(lab: &LabHandle, options: &ViewOptions, is_in_text: bool) -
 /// Loads the chunk, and the protocol's own, which has its sentences; `false` if that fails.
 pub(crate) async fn load(lab: &LabHandle) -> bool {
     let protocol = lab.read(|session| session.timeline().protocol());
-    let is_loaded = playground_panel::load().await && load_playground(protocol).await;
-    // Another protocol may have been opened meanwhile.
-    let is_wanted = is_loaded && protocol == lab.read(|session| session.timeline().protocol());
-    if let Some(chunk) = playground_panel::loaded().filter(|_| is_wanted) {
-        (chunk.prepare)();
-        LOADED_FOR.set(protocol);
-    }
-    is_loaded
+    playground_panel::load().await;
+    let Some(chunk) = playground_panel::loaded() else { return false };
+    (chunk.prepare)();
+    load_playground(protocol).await
 }
 
 /// The functions, if all is loaded that the playground of this run needs.
 pub(crate) fn loaded(lab: &LabHandle) -> Option<&'static PlaygroundChunk> {
-    playground_panel::loaded()
-        .filter(|_| LOADED_FOR.get() == lab.read(|session| session.timeline().protocol()))
+    let bundle = entry(lab.read(|session| session.timeline().protocol()))?.bundle()?;
+    // A program without chunks has all of it from the start, and never calls `load`.
+    bundle.narrator.and(playground_panel::loaded()).inspect(|chunk| (chunk.prepare)())
 }

@@ -45,16 +45,16 @@ pub(super) fn view(props: &Props<'_>) -> Html {
     }
     let dropped = other_actions::view_dropped(lab, send);
     let explanation = html! { <>{ dropped }{ props.report.clone() }{ explanation }</> };
-    let parts = following::shown().map(|(narration, setup)| {
+    let parts = following::shown(lab).map(|(narration, setup)| {
         let work = narration.buttons.iter().find(|it| it.is_work && narration.needs_request);
         let request = work.map(|button| button.short.as_ref().unwrap_or(&button.label).clone());
         html! {
             <>
                 { view_journal(lab, send, &narration, 0) }
                 if options.has_tools() {
-                    if following::gist().is_none() {
+                    if following::gist(lab).is_none() {
                         <Goals goals={narration.goals.clone()} {request}
-                            are_counted={following::began_here()} />
+                            are_counted={following::began_here(lab)} />
                     }
                     <Controls lab={lab.clone()} {setup} send={send.clone()} />
                 }
@@ -63,7 +63,7 @@ pub(super) fn view(props: &Props<'_>) -> Html {
     });
     html! {
         <Column {explanation} way_back={origin::view_way_back(props)} origin={view_origin(props)}
-            footer={view_footer(props)} has_gist={following::gist().is_some()}>
+            footer={view_footer(props)} has_gist={following::gist(lab).is_some()}>
             { parts.unwrap_or_default() }
         </Column>
     }
@@ -97,7 +97,7 @@ pub(super) fn view_outcome(lab: &LabHandle, send: &Callback<UserAction>) -> Html
     // A replay has no story that it could have left.
     let replayed = lab.shows_changed_run().then_some(0);
     let what_if =
-        following::shown().zip(lab.read(|session| session.story().what_if_start()).or(replayed));
+        following::shown(lab).zip(lab.read(|session| session.story().what_if_start()).or(replayed));
     let journal = what_if.map(|((narration, _), first)| view_journal(lab, send, &narration, first));
     let dropped = other_actions::view_dropped(lab, send);
     html! { <>{ journal }{ dropped }{ view_explanation(lab, send) }</> }
@@ -105,8 +105,8 @@ pub(super) fn view_outcome(lab: &LabHandle, send: &Callback<UserAction>) -> Html
 
 /// The card with the current explanation.
 pub(crate) fn view_explanation(lab: &LabHandle, send: &Callback<UserAction>) -> Html {
-    let Some((narration, setup)) = following::shown() else { return Html::default() };
-    if let Some(gist) = following::gist() {
+    let Some((narration, setup)) = following::shown(lab) else { return Html::default() };
+    if let Some(gist) = following::gist(lab) {
         return gist::view(&gist, send);
     }
     let run = (lab.number(), setup.epoch);
@@ -117,7 +117,7 @@ pub(crate) fn view_explanation(lab: &LabHandle, send: &Callback<UserAction>) -> 
     });
     let interventions = lab.read(faultline_explain::settings::intervention_count);
     let actions = (lab.number(), interventions, current_line(lab, &narration));
-    let (sentence, change) = (narration.explanation.clone(), following::change());
+    let (sentence, change) = (narration.explanation.clone(), following::change(lab));
     html! {
         <ExplanationCard {sentence} {situation} {change} names={lab.names()} {actions} {remedy}
             send={send.clone()} />
@@ -134,8 +134,9 @@ fn current_line(lab: &LabHandle, narration: &Narration) -> Option<u32> {
 }
 
 pub(super) fn view_buttons(lab: &LabHandle, send: &Callback<UserAction>) -> Html {
-    let Some((narration, _)) = following::shown() else { return Html::default() };
-    let class = classes!("playground-buttons", following::has_many_buttons().then_some("are-many"));
+    let Some((narration, _)) = following::shown(lab) else { return Html::default() };
+    let class =
+        classes!("playground-buttons", following::has_many_buttons(lab).then_some("are-many"));
     html! {
         <div {class} role="group" aria-label={words::plain("page-playground-buttons")}>
             { for narration.buttons.iter().map(|button| view_button(lab, send, button)) }
@@ -191,8 +192,8 @@ fn view_origin(props: &Props<'_>) -> Option<Html> {
     props.lab.read(|run| {
         let has_source = !run.timeline().title().is_empty()
             && !has_senders_title(run.timeline().opened_scenario());
-        let is_told = following::gist().is_some();
-        let is_shown = !following::began_here() && !is_chosen && has_source && !is_told;
+        let is_told = following::gist(props.lab).is_some();
+        let is_shown = !following::began_here(props.lab) && !is_chosen && has_source && !is_told;
         let protocol = props.carried_from.unwrap_or(run.timeline().protocol());
         is_shown.then(|| origin::view(protocol, run.timeline().title(), props.send))
     })
@@ -223,7 +224,7 @@ fn view_start_again(props: &Props<'_>) -> Html {
     let [start_again, reset] = [true, false].map(|keeps_settings| {
         let (lab, send) = (props.lab.clone(), props.send.clone());
         move |_: MouseEvent| {
-            let Some(start) = following::start(keeps_settings) else { return };
+            let Some(start) = following::start(&lab, keeps_settings) else { return };
             let has_ended = lab.read(|session| session.story().run_has_ended());
             send.emit(UserAction::PlayInstead(Box::new(start)));
             if has_ended {
@@ -236,8 +237,8 @@ fn view_start_again(props: &Props<'_>) -> Html {
             <button type="button" onclick={start_again}>
                 { words::plain("page-playground-again") }
             </button>
-            <button type="button" disabled={!following::has_own_settings()} onclick={reset}
-                title={words::plain("page-playground-reset-settings")}>
+            <button type="button" disabled={!following::has_own_settings(props.lab)}
+                onclick={reset} title={words::plain("page-playground-reset-settings")}>
                 { words::plain("page-playground-reset") }
             </button>
         </span>

@@ -225,6 +225,6 @@ fn sliders(lab: &LabHandle) -> Option<Sliders> {
         return None;
     }
     playground::extent(lab, &page_url::view_options(), false).and(playground::loaded(lab))?;
-    let (_, setup) = following::shown()?;
+    let (_, setup) = following::shown(lab)?;
     Some(setup.controls.iter().map(|control| (control.id, control.row.name.clone())).collect())
 }

@@ -44,7 +44,7 @@ impl RunPage {
             && playground::offered(&self.lab, &ctx.props().view_options).is_some();
         if let Some((chunk, _)) = self.playground() {
             (chunk.follow)(&self.lab, self.view_version.epoch);
-            if let Some(answer) = (chunk.take_answer)() {
+            if let Some(answer) = (chunk.take_answer)(&self.lab) {
                 self.say(answer);
             }
         } else if (extent.is_some() || self.own_run.is_example) && self.own_run.requested_for != run
