@@ -45,6 +45,8 @@ test("a crash is explained and ticks a goal, and no control moves meanwhile", as
   await user.button("You crashed n1.").waitFor({ state: "detached" });
   assert.ok(await user.button("Play").isVisible(), "the pause is kept");
   assert.ok(await page.getByText("1 of 3 done").isVisible());
+  await user.reload();
+  await page.getByText("1 of 3 done").waitFor();
   assert.deepEqual(user.pageErrors, []);
 });
 

@@ -1,6 +1,7 @@
 //! Reads the playground from the run before each picture is drawn, so that both show one moment.
 
 use super::last_change::{self, RunState, ToldChange};
+use super::saved_goals;
 use crate::actions::course_place;
 use crate::browser::page_url;
 use crate::state::lab_handle::{LabHandle, ViewVersion};
@@ -141,7 +142,14 @@ impl Followed {
         let version = (lab.view_version(epoch), is_pending);
         let is_due = self.version.replace(version) != Some(version)
             || (!is_pending && lab.read(|session| self.follower.is_due(session)));
+        if !is_pending && self.narration.is_none() {
+            lab.read(|session| saved_goals::restore(&mut self.follower, session));
+        }
         let has_changed = is_due && self.narrate(lab, epoch, is_pending);
+        if !is_pending {
+            // Without storage, a reload keeps only the goals that the run itself shows.
+            lab.read(|session| saved_goals::save(&self.follower, session));
+        }
         let has_other_change = !is_pending && self.follow_change(lab, epoch);
         has_changed || has_other_change
     }

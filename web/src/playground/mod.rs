@@ -16,6 +16,7 @@ mod other_actions;
 pub(crate) mod panel;
 pub(crate) mod reached_goals;
 mod remedy;
+mod saved_goals;
 
 use crate::actions::allowed::Offer;
 use crate::actions::user_actions::UserAction;

@@ -192,6 +192,62 @@ fn a_senders_goal_can_be_reached_again_and_a_title_can_be_taken_away() {
     assert!(!reached((lost_write(), DisplayState::default())).is_empty());
 }
 
+fn ticks(
+    follower: &mut Follower,
+    (session, display): &mut (Session, DisplayState),
+) -> Vec<&'static str> {
+    let goals = follower.follow(session, display).expect("it has a playground").goals;
+    goals.iter().filter(|goal| goal.is_reached).map(|goal| goal.id).collect()
+}
+
+fn reloaded(session: &Session) -> (Session, DisplayState) {
+    let run = link::decode(&saved::fragment(session.timeline())).expect("it is a link");
+    (open(&run), DisplayState::default())
+}
+
+#[test]
+fn a_goal_that_the_run_no_longer_shows_is_kept_across_a_reload() {
+    let (mut follower, mut run) = (Follower::default(), (lost_write(), DisplayState::default()));
+    let reached = ticks(&mut follower, &mut run);
+    assert!(!reached.is_empty());
+    while run.0.timeline().can_undo() {
+        apply(&mut run.0, Command::Undo);
+    }
+    let line = follower.saved_goals(&run.0).expect("there are some");
+    let restored = |mut run: (Session, DisplayState), line: &str| {
+        let mut follower = Follower::default();
+        follower.restore_goals(&run.0, line);
+        ticks(&mut follower, &mut run)
+    };
+    assert_eq!(restored(reloaded(&run.0), &line), reached);
+    assert!(restored(reloaded(&run.0), "damaged\tnew-leader").is_empty());
+    act(&mut run.0, Input::Crash { node: NodeId(4) }, 0);
+    assert!(restored(reloaded(&run.0), &line).is_empty(), "it is another run");
+}
+
+#[test]
+fn after_a_reload_of_a_received_run_only_the_readers_own_goals_count() {
+    let mut sender = open(&library_scenario("raft", SCENE).expect("it is there"));
+    wait(&mut sender, 300);
+    act(&mut sender, Input::cut(&[vec![N1], (1..5).map(NodeId).collect()]), 600);
+    let (mut follower, mut run) =
+        (Follower::default(), receive(&saved::scenario_for_link(sender.timeline())));
+    assert!(ticks(&mut follower, &mut run).is_empty());
+    let line = follower.saved_goals(&run.0).expect("it knows the sender's");
+    // After a change of settings, the page no longer marks the run as received.
+    let (mut again, mut unmarked) = (Follower::default(), reloaded(&run.0));
+    again.restore_goals(&unmarked.0, &line);
+    assert!(ticks(&mut again, &mut unmarked).is_empty());
+
+    let write = buttons_at(&run.0, N1).remove(0).input;
+    act(&mut run.0, write, 20);
+    act(&mut run.0, Input::Heal, 500);
+    assert_eq!(ticks(&mut follower, &mut run), ["overwrite"]);
+    let mut again = receive(&saved::scenario_for_link(run.0.timeline()));
+    again.1.earlier_own_events = run.1.readers_events(run.0.timeline()).expect("it is received");
+    assert_eq!(ticks(&mut Follower::default(), &mut again), ["overwrite"]);
+}
+
 fn frames(mut film: Film) -> Vec<(String, u32)> {
     let mut frames = Vec::new();
     loop {

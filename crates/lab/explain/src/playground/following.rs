@@ -2,6 +2,7 @@
 //! have been read, and the picture points at what the subtitle is about.
 
 use super::circumstances::RunAt;
+use super::goals::goals_of;
 use super::journal::{Journal, JournalIcon, JournalLine, journal_of, run_at_end};
 use super::narration::{Narration, narration_of, run_at};
 use super::reading::{self, Reading};
@@ -66,9 +67,8 @@ impl Follower {
         if self.protocol != session.timeline().protocol() {
             *self = Self { protocol: session.timeline().protocol(), ..Self::default() };
         }
-        let is_same_run = self
-            .journal
-            .read(run_at_end(session), display.readers_events(session.timeline()).as_deref());
+        let readers = display.readers_events(session.timeline());
+        let is_same_run = self.journal.read(run_at_end(session), readers.as_deref());
         if !is_same_run {
             self.searched_until = 0;
         }
@@ -82,11 +82,16 @@ impl Follower {
             narration.buttons = run_at(session).buttons(None, &|_| true);
         }
         super::hints::shorten(session, &mut narration);
+        if !self.was_received
+            && let Some(first) = readers.iter().flatten().min()
+        {
+            self.senders = goals_before(session, *first).unwrap_or(narration.reached_now.clone());
+        }
         self.was_received |= display.is_received;
         if !self.was_received {
             self.find_earlier_goals(session, narration.goals.len());
         }
-        let is_senders = display.is_received && !session.timeline().can_undo();
+        let is_senders = readers.is_some_and(|events| events.is_empty());
         for goal in &mut narration.goals {
             // That a goal was not yet reached in the past does not make it the reader's.
             if is_senders == goal.is_reached && (is_senders || session.timeline().at_end()) {
@@ -100,6 +105,33 @@ impl Follower {
             }
         }
         Some(narration)
+    }
+
+    /// What is known about the goals, as a line for [`Self::restore_goals`]; `None` if nothing is.
+    /// A run alone does not show what was reached before *Undo*, *Start again* or a new setting.
+    #[must_use]
+    pub fn saved_goals(&self, session: &Session) -> Option<String> {
+        let mut fields = vec![fingerprint(session).to_string(), self.reached.join(" ")];
+        fields.extend(self.was_received.then(|| self.senders.join(" ")));
+        (self.was_received || !self.reached.is_empty()).then(|| fields.join("\t"))
+    }
+
+    /// Begins with the goals that were saved, unless the line is damaged or about another run.
+    pub fn restore_goals(&mut self, session: &Session, line: &str) {
+        let mut fields = line.split('\t');
+        if fields.next() != Some(&fingerprint(session).to_string()) {
+            return;
+        }
+        self.protocol = session.timeline().protocol();
+        let goals = goals_of(self.protocol);
+        let mut lists = fields.map(|list| {
+            let ids = goals.iter().map(|goal| goal.id);
+            Vec::from_iter(ids.filter(|id| list.split(' ').any(|saved| saved == *id)))
+        });
+        self.reached = lists.next().unwrap_or_default();
+        if let Some(senders) = lists.next() {
+            (self.was_received, self.senders) = (true, senders);
+        }
     }
 
     /// The journal that it has read.
@@ -183,22 +215,33 @@ impl Follower {
     /// A goal lasts until an action undoes it. After a reload, the moments before the actions have
     /// not been seen, so these are looked at here.
     fn find_earlier_goals(&mut self, session: &Session, goals: usize) {
-        let play = &session.timeline().branch_run().play;
         for line in self.journal.lines().iter().filter(|line| line.is_action) {
             if line.event < self.searched_until || self.reached.len() == goals {
                 continue;
             }
-            let events = play.run.log().step_begin(line.event);
-            let moment = Moment { events, time: line.moment.time };
-            let reached = play.run.with_world_at(events, REPLAYED_MAX, |world| {
-                RunAt { play, world, moment, selected: None }.reached_goals()
-            });
-            let Some(mut reached) = reached else { return };
+            let Some(mut reached) = goals_before(session, line.event) else { return };
             reached.retain(|goal| !self.reached.contains(goal));
             self.reached.extend(reached);
             self.searched_until = line.event + 1;
         }
     }
+}
+
+/// The goals that held just before the action with this event; `None` if that is too far back.
+fn goals_before(session: &Session, event: u32) -> Option<Vec<&'static str>> {
+    let play = &session.timeline().branch_run().play;
+    let time = play.run.log().get(event)?.time;
+    let moment = Moment { events: play.run.log().step_begin(event), time };
+    play.run.with_world_at(moment.events, REPLAYED_MAX, |world| {
+        RunAt { play, world, moment, selected: None }.reached_goals()
+    })
+}
+
+/// Recognises a run that was opened again from its link, by its seed and the times of its inputs.
+fn fingerprint(session: &Session) -> u64 {
+    let timeline = session.timeline();
+    let times = timeline.branch_run().play.run.inputs().iter().map(|input| input.at.0);
+    times.fold(timeline.opened_scenario().seed, |sum, time| sum.wrapping_mul(31).wrapping_add(time))
 }
 
 /// The clock knows the notes that are decisions. It also hurries after a fault until the next one,
