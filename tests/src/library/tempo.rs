@@ -5,7 +5,7 @@ use super::pictures::{STAGES, go_to, texts};
 use crate::support::iterations::print_result;
 use crate::support::random_commands::{apply, open, sandbox};
 use faultline_explain::playground::{self, Follower};
-use faultline_kernel::{NodeId, Span};
+use faultline_kernel::{NodeId, Span, Time};
 use faultline_picture::animation::{Animator, Whereabouts, whereabouts};
 use faultline_picture::{Picture, Subject};
 use faultline_scenario::Input;
@@ -99,6 +99,21 @@ fn a_write_is_soon_answered() {
         texts(frame, |it| matches!(it, Subject::Client(_))).iter().any(|it| it.contains("done"))
     };
     assert_within("a write", seconds_until(session, write, is_answered), 6.0);
+}
+
+#[test]
+fn a_write_hurries_the_opening_along_and_then_travels_at_the_usual_pace() {
+    // n1 has just been elected, and its first entry is on its way.
+    let mut session = open(&sandbox("raft"));
+    go_to(&mut session, Time(28_000));
+    let write = first_button(&session);
+    let is_committed = |session: &Session, _: &Picture| {
+        let journal = playground::journal_of(session, &DisplayState::default());
+        journal.iter().any(|line| line.text.contains("commits your write"))
+    };
+    let seconds = seconds_until(session, write, is_committed);
+    assert_within("a write during the opening", seconds, 7.5);
+    assert!(seconds > 2.2, "its own round trip takes only {seconds} s");
 }
 
 #[test]

@@ -60,6 +60,26 @@ fn a_text_stays_until_it_can_have_been_read() {
 
 #[test]
 #[cfg(not(feature = "selection"))]
+fn a_reason_in_the_journal_stays_although_the_reader_acts() {
+    let mut session = open(&library_scenario("raft", SCENE).expect("it is in the library"));
+    session.apply(Command::Play).expect("it can play");
+    let (mut follower, mut display) = (Follower::default(), DisplayState::default());
+    let mut frame = |session: &mut Session| {
+        session.tick(FRAME_MS);
+        let narration = follower.follow(session, &mut display).expect("it has a playground");
+        let mut lines = narration.journal.iter().filter(|line| !line.reason.is_empty());
+        lines.find(|line| Some(line.event) == narration.line_with_reason).map(|line| line.event)
+    };
+    let shown = (0..600).find_map(|_| frame(&mut session)).expect("a reason appears");
+    let write = playground::buttons_at(&session, LEADER).remove(0).input;
+    session.apply(Command::Intervene(write)).expect("it is offered");
+    for _ in 0..(2_800.0 / FRAME_MS) as u32 {
+        assert_eq!(frame(&mut session), Some(shown));
+    }
+}
+
+#[test]
+#[cfg(not(feature = "selection"))]
 fn the_subtitles_tell_an_election_and_then_the_situation() {
     let frames = watch(&mut raft_after(Input::Crash { node: LEADER }), 25.0);
     let mut ids = Vec::from_iter(frames.iter().filter_map(|frame| Some(frame[0].as_ref()?.id)));

@@ -10,6 +10,8 @@ use faultline_picture::{Moment, count_words};
 /// How long it takes to notice a text and to read one of its words, in seconds.
 const NOTICING_SECONDS: f64 = 0.5;
 const WORD_SECONDS: f64 = 0.22;
+/// A reason appears while the reader watches the picture, so even a short one stays for so long.
+const REASON_SECONDS_MIN: f64 = 3.0;
 /// For how long nothing must have changed before the reader is told why.
 const PATIENCE_SECONDS: f64 = 3.0;
 /// About how long the line of an action takes to read, and how many of them get a subtitle in turn.
@@ -108,7 +110,8 @@ impl Reading {
         };
     }
 
-    /// Lets texts come and go while the run plays. Only an action of the reader interrupts one.
+    /// Lets texts come and go while the run plays. Only an action of the reader interrupts one,
+    /// and none interrupts a reason in the journal.
     pub(super) fn play(
         &mut self,
         narration: &mut Narration,
@@ -124,7 +127,6 @@ impl Reading {
             self.latest = (state_of(lines), now);
         }
         if has_acted {
-            self.reason = None;
             let shown = [&mut self.subtitle, &mut self.situation].into_iter().flatten();
             shown.for_each(|shown| shown.read_at = now);
         }
@@ -136,7 +138,11 @@ impl Reading {
             .is_none_or(|(event, read_at)| now >= read_at && Some(event) != self.latest.0.0)
         {
             let resting = latest.filter(|line| !line.is_action && self.is_quiet(now));
-            self.reason = resting.map(|line| (line.event, now + reading_seconds(&line.reason)));
+            let seconds = |line: &JournalLine| match line.reason.as_str() {
+                "" => 0.0,
+                reason => reading_seconds(reason).max(REASON_SECONDS_MIN),
+            };
+            self.reason = resting.map(|line| (line.event, now + seconds(line)));
         }
         let shown = |shown: &Option<Shown>| {
             let Shown { sentence, is_situation, .. } = shown.as_ref()?;

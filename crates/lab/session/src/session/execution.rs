@@ -21,7 +21,7 @@ impl Session {
         }
         let interrupted = self.timeline.interrupt_for(&command);
         let has_read = is_of_a_reader(&self.timeline, &command) || interrupted.had_notice();
-        self.playback.begin_command(&command);
+        self.playback.begin_command(&command, &self.timeline);
         if let Err(error) = self.execute(command) {
             self.timeline.resume(interrupted);
             return Err(error);

@@ -19,8 +19,10 @@ impl Session {
         // A reader who has left the story waits for no step, only for the verdict of a task.
         let hurry = if story.is_followed() || story.sets_task() {
             self.reader.progress_mut().hurry(self.playback.felt_wait_ms(elapsed_ms))
-        } else {
+        } else if story.is_told() {
             1.0
+        } else {
+            self.playback.hurry_opening(&self.timeline, followed.as_deref().unwrap_or_default())
         };
         let time = self.playback.advance(&self.timeline, elapsed_ms, hurry, around);
         let stop = self.story().next_stop().unwrap_or(TIME_MAX);

@@ -2,10 +2,12 @@
 //! timeline and the story, and changes neither.
 
 mod clock;
+mod opening;
 pub(super) mod traffic;
 
 use crate::session::command::{Command, Tempo};
 use crate::session::playback::clock::{PlaybackClock, TempoContext};
+use crate::session::playback::opening::Opening;
 use crate::session::playback::traffic::SWARM;
 use crate::session::timeline::Timeline;
 use faultline_kernel::{Importance, Time};
@@ -22,6 +24,7 @@ const SEEN_EVENTS_MAX: u32 = 512;
 pub struct Playback {
     playing: bool,
     clock: PlaybackClock,
+    opening: Opening,
     /// The fraction of a virtual microsecond that has passed but does not count yet.
     carry: f64,
 }
@@ -90,7 +93,8 @@ impl Playback {
     }
 
     /// Gives the reader time for what follows from a command.
-    pub(super) fn begin_command(&mut self, command: &Command) {
+    pub(super) fn begin_command(&mut self, command: &Command, timeline: &Timeline) {
+        self.opening.begin_command(command, timeline);
         if !matches!(command, Command::Play | Command::Pause | Command::Tempo(_)) {
             self.clock.begin_anew();
         }
@@ -108,6 +112,13 @@ impl Playback {
     pub(super) fn felt_wait_ms(&self, elapsed_ms: f64) -> f64 {
         let share = if let Tempo::Scaled(factor) = self.tempo() { factor.min(1.0) } else { 1.0 };
         elapsed_ms * share
+    }
+
+    /// How much faster than usual a run without a story plays, while a request waits for the
+    /// messages with which it has opened.
+    pub(super) fn hurry_opening(&mut self, timeline: &Timeline, followed: &[FlightView]) -> f64 {
+        let speedup = self.opening.speedup(timeline, followed);
+        if matches!(self.tempo(), Tempo::Fixed(_)) { 1.0 } else { speedup }
     }
 
     /// Counts time in which the run has played in steps.
