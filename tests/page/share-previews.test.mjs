@@ -53,6 +53,14 @@ test("a run without steps has every form, and each file is its preview", async (
 
   const { bytes } = await saveFile(page, "Mermaid diagram");
   assert.equal(await page.locator(".share-preview pre").textContent(), String(bytes));
+
+  await (await openShare(page)).getByLabel("Title").pressSequentially("My run");
+  const picture = await savePicture(page, "SVG");
+  assert.equal(picture.name, "my-run.svg");
+  assert.match(String(picture.bytes), /<title>[^<]*My run/);
+  assert.match(await textOf(await openShare(page, "Embed")), /title="[^"]*My run"/);
+  assert.equal(JSON.parse((await saveFile(page)).bytes).title, "My run");
+  assert.equal(await page.title(), "My run · Faultline");
   assert.deepEqual(pageErrors, []);
 });
 

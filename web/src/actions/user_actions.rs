@@ -93,6 +93,8 @@ pub(crate) enum UserAction {
     ShowOpening(OpeningStatus),
     /// Reloads the page with a scenario that could not be loaded.
     Reload(ScenarioRequest),
+    /// Gives the run a title, or with an empty one takes that away.
+    SetTitle(String),
     /// Saves the run as a scenario file.
     Save,
     /// Switches to a theme.

@@ -56,7 +56,8 @@ fn dialog(dialog: Dialog, page: &OverlayProps<'_>) -> Html {
         Dialog::Share => {
             let tour = (page.tour_targets)();
             let subject = Callback::from(move |()| share::Subject::of_session(&lab, tour.clone()));
-            html! { <Share key={page.view_version.epoch} {subject} {send} /> }
+            let title = page.lab.read(|session| session.timeline().title().to_owned());
+            html! { <Share key={page.view_version.epoch} {subject} {title} {send} /> }
         }
         Dialog::Help => html! {
             <Help keys={&SHORTCUTS[..]} shortcuts={page.shortcuts} {send}

@@ -3,16 +3,20 @@
 use super::retelling::{act, wait};
 use crate::support::random_commands::{apply, open, sandbox};
 use faultline_analysis::before_and_after::{BeforeAndAfter, shown_run};
+use faultline_analysis::swarm::SwarmSession;
 use faultline_explain::playground::gist::{gist, with_title};
 use faultline_explain::playground::other_actions::{
     has_dropped_actions, with_dropped_actions, without_action,
 };
 use faultline_explain::playground::{self, Follower, buttons_at};
 use faultline_kernel::NodeId;
-use faultline_lab::drawing::Theme;
+use faultline_lab::drawing::{STAGE_SIZE, Still, Theme};
 use faultline_lab::film::{Film, FilmPart, FilmProgress};
 use faultline_scenario::catalogue::protocol_catalogue::PLAYGROUND as SCENE;
 use faultline_scenario::{Input, Scenario, library_scenario, link};
+use faultline_session::picture::Figures;
+use faultline_session::results::identity::StoryIdentity;
+use faultline_session::results::recognition;
 use faultline_session::{Command, DisplayState, Session, saved};
 
 const N1: NodeId = NodeId(0);
@@ -170,6 +174,47 @@ fn the_timers_of_a_script_still_run_without_the_action_that_started_them() {
     act(&mut session, Input::Crash { node: NodeId(1) }, 1_000);
     let without = without_action(&session, event_of(&session, "You crashed")).expect("it can");
     assert!(journal(&open(&without)).contains("wins the election for term 2"));
+}
+
+fn typed(title: &str, mut set: impl FnMut(&str)) {
+    (1..=title.len()).for_each(|end| set(&title[..end]));
+}
+
+#[test]
+fn a_typed_title_is_in_the_link_and_the_picture_until_it_is_removed() {
+    let playground = library_scenario("raft", SCENE).expect("it is there");
+    for start in [Scenario { title: String::new(), ..playground.clone() }, playground] {
+        let mut session = open(&start);
+        let before = saved::fragment(session.timeline());
+        typed("My run", |title| session.set_title(title));
+        let reloaded = link::decode(&saved::fragment(session.timeline())).expect("it is a link");
+        assert_eq!((&*reloaded.title, &reloaded.staging.known_as), ("My run", &start.title));
+        let still = Still::of_session(&session, &DisplayState::default(), Figures::ALL, STAGE_SIZE);
+        assert!(still.heading.contains("My run"), "{}", still.heading);
+        session.set_title("");
+        assert_eq!(saved::fragment(session.timeline()), before);
+    }
+}
+
+#[test]
+fn a_story_with_a_typed_title_keeps_its_results() {
+    let story = library_scenario("raft", "first-leader").expect("it is there");
+    let mut session = open(&story);
+    typed("My run", |title| session.set_title(title));
+    let titled = session.timeline().opened_scenario();
+    assert_eq!(StoryIdentity::of(titled).own_key, StoryIdentity::of(&story).own_key);
+    assert_eq!(recognition::original(titled).expect("it is known").0, "raft/first-leader");
+}
+
+#[test]
+fn a_swarm_keeps_a_typed_title_in_its_link() {
+    let start = library_scenario("rumour", "ten-thousand").expect("it is there");
+    let mut swarm = SwarmSession::open(start.clone()).expect("it is a swarm");
+    typed("My run", |title| swarm.set_title(title));
+    let titled = swarm.scenario();
+    assert_eq!((&*titled.title, &*titled.library_id), ("My run", ""));
+    swarm.set_title("");
+    assert_eq!(swarm.scenario().library_id, start.library_id);
 }
 
 #[test]

@@ -4,11 +4,12 @@ use super::pane::{folded, radios, setting, toggle};
 use super::run::Run;
 use super::subject::{Place, ShareAs, Subject, Target};
 use super::{CopyField, FormProps};
+use crate::actions::user_actions::UserAction;
 use crate::base::words;
 use crate::browser::page_url::share_url;
 use crate::dialog::qr_code::QrCode;
-use faultline_explain::playground::gist::{has_senders_title, with_title};
-use faultline_scenario::{Scenario, link};
+use faultline_explain::playground::gist::shown_title;
+use faultline_scenario::link;
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -23,7 +24,7 @@ pub(super) struct Choices {
     /// Whether a run opens at the current moment, if that is decided.
     at_moment: Option<bool>,
     is_whole: bool,
-    /// The title that the user gives the run, or nothing.
+    /// The text in the title's field. Unlike the run's title, it may end with a space.
     title: String,
 }
 
@@ -32,10 +33,8 @@ impl Choices {
         // Among the targets of a tour, the run stands for its current step.
         let at_moment = (subject.targets.len() > 1).then_some(true);
         let title = subject.targets.iter().find_map(|target| match &target.place {
-            Place::Run(run) if run.here.steps.is_empty() && has_senders_title(&run.here) => {
-                Some(run.here.title.clone())
-            }
-            _ => None,
+            Place::Run(run) => Some(shown_title(&run.here).to_owned()),
+            Place::Fragment(_) => None,
         });
         Self { target: 0, at_moment, is_whole: false, title: title.unwrap_or_default() }
     }
@@ -52,23 +51,18 @@ impl FormProps {
         toggle("page-share-moment", self.at_moment(run), set)
     }
 
-    pub(super) fn title(&self) -> String {
-        self.choices.title.clone()
-    }
-
-    /// A scenario with the user's title, if there is one.
-    pub(super) fn titled(&self, scenario: Scenario) -> Scenario {
-        with_title(scenario, &self.choices.title)
-    }
-
     fn title_field(&self) -> Html {
-        let oninput = self.choose(|choices, event: InputEvent| {
-            choices.title = event.target_unchecked_into::<HtmlInputElement>().value();
-        });
+        let (keep, send) = (self.choose(|choices, title| choices.title = title), self.send.clone());
+        let oninput = move |event: InputEvent| {
+            let title = event.target_unchecked_into::<HtmlInputElement>().value();
+            keep.emit(title.clone());
+            send.emit(UserAction::SetTitle(title));
+        };
         html! {
             <label class="share-title">
                 { words::plain("page-share-own-title") }
-                <input type="text" value={self.title()} maxlength={TITLE_CHARS_MAX} {oninput} />
+                <input type="text" value={self.choices.title.clone()} maxlength={TITLE_CHARS_MAX}
+                    {oninput} />
             </label>
         }
     }
@@ -99,10 +93,10 @@ pub(super) struct Address {
 pub(super) fn use_address(form: &FormProps) -> Address {
     let now = &*form.choices;
     let target = form.subject.targets[now.target].clone();
-    let links = use_memo(now.clone(), |_| match &target.place {
+    let links = use_memo((target.clone(), now.at_moment), |_| match &target.place {
         Place::Fragment(fragment) => [fragment.clone(), fragment.clone()],
         Place::Run(run) => {
-            let scenario = form.titled(run.scenario(form.at_moment(run)));
+            let scenario = run.scenario(form.at_moment(run));
             [run.short_link(&scenario), link::encode(&scenario)]
         }
     });

@@ -35,11 +35,11 @@ pub(super) fn FilmForm(props: &RunProps) -> Html {
         move |()| move || drop(saving.take())
     });
     let (part, choice) = use_part(&props.run);
-    let scenario = use_memo(props.form.title(), |_| props.form.titled((*props.run.here).clone()));
     if props.form.open != ShareAs::Film {
         return Html::default();
     }
-    let (shot, is_saving) = (Shot { scenario, part }, percent.is_some());
+    let (shot, is_saving) =
+        (Shot { scenario: Rc::clone(&props.run.here), part }, percent.is_some());
     let press = |is_video: bool| {
         let (shot, saving, size, repeats) = (shot.clone(), saving.clone(), SIZES[*size], *repeats);
         let (title, progress, report) =

@@ -39,15 +39,18 @@ use yew::prelude::*;
 /// What the dialog is given.
 #[derive(Properties)]
 pub(crate) struct Props {
-    /// It is called once, when the dialog opens.
+    /// It is called when the dialog opens, and again whenever `title` has changed.
     pub(crate) subject: Callback<(), Subject>,
+    /// The title of the run, which the user can change in the dialog.
+    #[prop_or_default]
+    pub(crate) title: String,
     pub(crate) send: Callback<UserAction>,
 }
 
-/// Nothing changes behind the dialog, so it is not rendered again with its page.
+/// Nothing else changes behind the dialog, so it is not rendered again with its page.
 impl PartialEq for Props {
     fn eq(&self, other: &Self) -> bool {
-        self.send == other.send
+        self.send == other.send && self.title == other.title
     }
 }
 
@@ -64,7 +67,7 @@ struct FormProps {
 /// The dialog.
 #[component]
 pub(crate) fn Share(props: &Props) -> Html {
-    let subject = use_memo((), |()| props.subject.emit(()));
+    let subject = use_memo(props.title.clone(), |_| props.subject.emit(()));
     let choices = use_state(|| Choices::of(&subject));
     let kinds = || subject.forms.iter().map(|form| form.kind);
     let first = kinds().next();

@@ -1,4 +1,4 @@
-//! The run that is shared, as it was when the dialog opened.
+//! The run that is shared, as it was when the dialog opened or its title last changed.
 
 use super::FormProps;
 use super::subject::ShareAs;
@@ -143,9 +143,7 @@ impl Run {
     /// Whether it is the user's own work, to which the user can give a title.
     pub(super) fn takes_title(&self) -> bool {
         self.opens_at_moment
-            && self
-                .lab()
-                .is_some_and(|lab| !lab.read(|session| session.timeline().is_prerecorded()))
+            && self.lab().is_none_or(|lab| !lab.read(|session| session.timeline().is_prerecorded()))
     }
 
     /// Whether its own story has a next step from here.

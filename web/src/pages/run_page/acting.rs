@@ -70,6 +70,7 @@ impl RunPage {
             }
             UserAction::ShowOpening(status) => self.show_opening(status),
             UserAction::Reload(request) => self.reload_with(&request),
+            UserAction::SetTitle(title) => self.lab.set_title(&title),
             UserAction::Save => self.save(),
             UserAction::FullScreen => self.present(view_options),
             UserAction::ChooseTheme(theme) => theme.choose(),

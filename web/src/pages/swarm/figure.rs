@@ -46,7 +46,8 @@ impl SwarmPage {
         let subject = Callback::from(move |()| subject.clone());
         // The slice may still be on its way when the dialog opens.
         let key = format!("{} {}", self.epoch, self.swarm.pending());
-        html! { <Share {key} {subject} send={self.common.send.clone()} /> }
+        let title = self.swarm.title().to_owned();
+        html! { <Share {key} {subject} {title} send={self.common.send.clone()} /> }
     }
 
     /// Each slider with its id.

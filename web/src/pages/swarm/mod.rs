@@ -347,6 +347,7 @@ impl SwarmPage {
             UserAction::Ask(question) => self.ask(&question.unwrap_or_default()),
             UserAction::OpenPlayground => self.open_playground(),
             UserAction::OpenStories => self.open_stories(),
+            UserAction::SetTitle(title) => self.set_title(&title),
             UserAction::Save => self.save(),
             UserAction::WriteDown => self.refuse_writing(),
             UserAction::FullScreen => toggle_full_screen(),
@@ -386,6 +387,11 @@ impl SwarmPage {
             UserAction::Redraw => self.painter.invalidate(),
             UserAction::ShowDialog(dialog) => self.show_dialog(dialog),
         }
+    }
+
+    fn set_title(&mut self, title: &str) {
+        self.swarm.set_title(title);
+        self.keep_change();
     }
 
     fn command(&mut self, command: Command) {

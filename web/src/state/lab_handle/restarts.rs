@@ -42,6 +42,21 @@ impl LabHandle {
         }
     }
 
+    /// Gives a title to the run, and to those that *Undo* and *Redo* lead to. A story that the
+    /// reader has not changed keeps its own.
+    pub(crate) fn set_title(&self, title: &str) {
+        self.0.has_change.set(true);
+        self.session_mut().set_title(title);
+        let mut earlier = self.0.earlier.borrow_mut();
+        let Restarts { done, undone, .. } = &mut *self.0.restarts.borrow_mut();
+        let displaced = done.iter_mut().filter_map(|restart| restart.displaced.as_mut());
+        for OpenRun { session, .. } in displaced.chain(undone).chain(earlier.as_mut()) {
+            if !session.story().is_told() || session.timeline().can_undo() {
+                session.set_title(title);
+            }
+        }
+    }
+
     /// The change of settings that is the reader's last action, until its report is closed.
     pub(crate) fn setting_change(&self) -> Option<Rc<SettingChange>> {
         self.0.restarts.borrow().last.clone()

@@ -22,6 +22,8 @@ const SPEEDS: [f64; 2] = [0.1, 1_000.0];
 /// A run of a swarm and the slice that is shown.
 pub struct SwarmSession {
     pub(super) scenario: Scenario,
+    /// The title and its `known_as` before the user gave the run another title.
+    opened_titles: (String, String),
     pub(super) run: SwarmRun,
     pub(super) latest_roles: LatestRoles,
     /// The counts of every slice that was played and not changed by a later intervention. The run
@@ -67,6 +69,7 @@ impl SwarmSession {
         let first_shown = run.slice_at(opens_at);
         Ok(Self {
             role_history: RoleHistory::new(run.count()),
+            opened_titles: (scenario.title.clone(), scenario.staging.known_as.clone()),
             scenario,
             run,
             latest_roles: LatestRoles::Unread,
@@ -248,11 +251,21 @@ impl SwarmSession {
     #[must_use]
     pub fn scenario(&self) -> Scenario {
         let mut scenario = self.scenario.clone();
+        if scenario.title != self.opened_titles.0 {
+            scenario.library_id.clear();
+        }
         if let Some(changed) = self.changed_at() {
             scenario.library_id.clear();
             scenario.steps.retain(|step| step.at_us < changed);
         }
         scenario
+    }
+
+    /// Gives the run a title, or with an empty one takes that away.
+    pub fn set_title(&mut self, title: &str) {
+        (self.scenario.title, self.scenario.staging.known_as) = self.opened_titles.clone();
+        self.scenario.set_title(title);
+        self.revision += 1;
     }
 
     /// The scenario without the interventions of the user.

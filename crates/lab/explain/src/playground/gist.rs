@@ -32,20 +32,18 @@ pub struct Gist {
     pub start: Moment,
 }
 
-/// Gives a run its sender's title, or with an empty one takes that away. Courses and short links
-/// still know it by its own.
+/// The run after [`Scenario::set_title`].
 #[must_use]
 pub fn with_title(mut run: Scenario, title: &str) -> Scenario {
-    let title = title.trim();
-    if title.is_empty() && run.steps.is_empty() && has_senders_title(&run) {
-        run.title = std::mem::take(&mut run.staging.known_as);
-    } else if !title.is_empty() && title != run.title {
-        let own = std::mem::replace(&mut run.title, title.to_owned());
-        if run.staging.known_as.is_empty() {
-            run.staging.known_as = own;
-        }
-    }
+    run.set_title(title);
     run
+}
+
+/// The title that a recipient sees. That of a playground or a story is left out.
+#[must_use]
+pub fn shown_title(run: &Scenario) -> &str {
+    let has_title = has_senders_title(run) || run.steps.is_empty() && !began_in_playground(run);
+    if has_title { translated(&run.title) } else { "" }
 }
 
 /// Whether a run has a title from [`with_title`].
@@ -84,10 +82,8 @@ pub fn gist(session: &Session, display: &DisplayState, narration: &Narration) ->
     if let Some(last) = last.filter(|last| outcome.is_some_and(|it| it.event < last.event)) {
         append(&mut reason, &last.text);
     }
-    let has_title =
-        has_senders_title(opened) || opened.steps.is_empty() && !began_in_playground(opened);
     Some(Gist {
-        title: if has_title { translated(&opened.title).to_owned() } else { String::new() },
+        title: shown_title(opened).to_owned(),
         actions: told(session, &actions),
         result: result.to_owned(),
         reason,

@@ -233,6 +233,20 @@ pub(super) fn check_line(text: &str, chars_max: usize) -> Result<(), Error> {
 }
 
 impl Scenario {
+    /// Gives the run a reader's title, or with an empty one takes that away. Courses and short
+    /// links still know it by its own.
+    pub fn set_title(&mut self, title: &str) {
+        let (title, known_as) = (title.trim(), &mut self.staging.known_as);
+        if title.is_empty() && self.steps.is_empty() && !known_as.is_empty() {
+            self.title = std::mem::take(known_as);
+        } else if !title.is_empty() && title != self.title {
+            let own = std::mem::replace(&mut self.title, title.to_owned());
+            if known_as.is_empty() {
+                *known_as = own;
+            }
+        }
+    }
+
     /// Whether its picture keeps a line for the premise: it names one, breaks a rule on purpose, or
     /// loses or duplicates messages.
     #[must_use]

@@ -1,4 +1,4 @@
-//! Changes to the scenario that leave its run as it is: the view, the places of nodes, the story.
+//! Changes to the scenario that leave its run as it is: its title, view, places and story.
 
 use crate::session::{Session, describe};
 use faultline_kernel::NodeId;
@@ -6,6 +6,13 @@ use faultline_scenario::Scenario;
 use faultline_scenario::scenario::migrations::former_focuses;
 
 impl Session {
+    /// Gives the run a title, or with an empty one takes that away. Links, files and pictures have
+    /// it, and results still count for the same story.
+    pub fn set_title(&mut self, title: &str) {
+        self.timeline.set_title(title);
+        self.revision += 1;
+    }
+
     /// Shows another of [`describe::views`], or with `sequence` the sequence diagram. The run
     /// stays as it is; links and files keep the choice. At a step with a view of its own, it
     /// applies to that step. An unknown id is ignored.

@@ -103,7 +103,9 @@ impl StoryProgress {
             steps: told.map(step_view).collect(),
             moments: self.steps.iter().map(|step| step.at_us).collect(),
             state,
-            next: library::row_after(&scenario.protocol, &scenario.title),
+            next: [&scenario.title, &scenario.staging.known_as]
+                .into_iter()
+                .find_map(|title| library::row_after(&scenario.protocol, title)),
             run_is_over: false,
         }
     }

@@ -32,6 +32,8 @@ const UNITS_US: [u64; 3] = [1_000, 100, 10];
 /// The branches of a scenario's run, and the moment of them that is shown.
 pub struct Timeline {
     scenario: Scenario,
+    /// The title before the reader gave the run another one.
+    opened_title: String,
     /// The staging of the scenario before any node was moved.
     opened_staging: Staging,
     /// The steps as they were opened, before the reader chose another view for any of them.
@@ -71,6 +73,7 @@ impl Timeline {
         Ok(Self {
             tasks: LongTask::open(&scenario),
             difference: scenario.difference(None),
+            opened_title: scenario.title.clone(),
             opened_staging: scenario.staging.clone(),
             opened_steps: scenario.steps.clone(),
             scenario,

@@ -25,9 +25,18 @@ impl Timeline {
         self.scenario.staging.set_place(node, place, members);
     }
 
-    /// Whether the staging or the view of a step differs from the one that was opened.
+    /// Whether the title, the staging or the view of a step differs from the one that was opened.
     pub(in crate::session) fn is_restaged(&self) -> bool {
-        self.scenario.staging != self.opened_staging || self.scenario.steps != self.opened_steps
+        self.scenario.title != self.opened_title
+            || self.scenario.staging != self.opened_staging
+            || self.scenario.steps != self.opened_steps
+    }
+
+    /// Replaces the title that was opened, so that an earlier call leaves no trace.
+    pub(in crate::session) fn set_title(&mut self, title: &str) {
+        self.scenario.title.clone_from(&self.opened_title);
+        self.scenario.staging.known_as.clone_from(&self.opened_staging.known_as);
+        self.scenario.set_title(title);
     }
 
     /// Chooses the view of the scenario.
@@ -57,6 +66,7 @@ impl Timeline {
 
     /// Takes a scenario that [`Self::has_run_of`] has accepted.
     pub(in crate::session) fn replace_scenario(&mut self, scenario: Scenario) {
+        self.opened_title.clone_from(&scenario.title);
         self.opened_staging = scenario.staging.clone();
         self.opened_steps.clone_from(&scenario.steps);
         self.scenario = scenario;
