@@ -35,6 +35,11 @@ test("a run without steps has every form, and each file is its preview", async (
     assert.equal(String(file.bytes), shown, form);
     assert.match(file.name, /^raft-an-example-run\./, form);
     assert.match(shown, form === "Picture" ? /crashed/ : /\(a\)[^]*n2 crash/, form);
+    if (form === "Picture") {
+      const said = await page.locator(".explanation > p:not(.beside-journal)").textContent();
+      const letters = (text) => text.replace(/<[^>]*>|&#?\w+;|\W/g, "");
+      assert.ok(said && letters(shown).includes(letters(said)), said);
+    }
     if (form === "Sequence diagram") assert.match(shown, /Vote/i, "it begins with the election");
   }
   assert.deepEqual(await forms(page).allInnerTexts(), FORMS);

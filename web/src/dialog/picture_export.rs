@@ -1,8 +1,10 @@
 //! The diagram as a picture for slides.
 
 use super::documents::call;
+use crate::browser::page_url;
 use crate::browser::run_chunks::loaded_figures;
 use crate::opening::local_files;
+use crate::playground;
 use crate::state::lab_handle::LabHandle;
 use faultline_lab::drawing::{STAGE_SIZE, Still, Theme};
 use faultline_session::StoryPhase;
@@ -16,17 +18,23 @@ use web_sys::{
 /// How many pixels of a picture there are for each pixel of the diagram.
 pub(super) const PICTURE_SHARPNESS: f64 = 2.0;
 
-/// The diagram at this moment, with the title of the run and the author's caption. Between the
-/// steps of a story, and without one, the caption says what just happened.
+/// The diagram at this moment, with the title of the run and the author's caption. The reader's own
+/// run has the playground's explanation. Without either, the caption says what just happened.
 pub(super) fn still(lab: &LabHandle) -> Still {
     let size = lab.with_painter(|painter| painter.viewport.picture_size()).unwrap_or(STAGE_SIZE);
     let mut still = lab.read_displayed(|session, display| {
         Still::of_session(session, display, loaded_figures(), size)
     });
-    if let Some(caption) = authors_caption(lab) {
+    if let Some(caption) = authors_caption(lab).or_else(|| explanation(lab)) {
         still.sentence = caption;
     }
     still
+}
+
+/// What the playground says, if the page shows it.
+fn explanation(lab: &LabHandle) -> Option<String> {
+    playground::extent(lab, &page_url::view_options(), false)?;
+    (playground::loaded(lab)?.caption)(lab)
 }
 
 /// The text of the step at which the run stands, or else its question or its task.

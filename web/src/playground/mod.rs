@@ -69,6 +69,8 @@ pub(crate) struct PlaygroundChunk {
     pub(crate) node_offers: fn(&LabHandle, NodeId) -> Vec<Offer>,
     /// The explanation for a story's reader, in a what-if below the journal of that.
     pub(crate) outcome: fn(&LabHandle, &Callback<UserAction>) -> Html,
+    /// The explanation as the caption of a saved picture.
+    pub(crate) caption: fn(&LabHandle) -> Option<String>,
     /// The parts that a figure shows. Most figures have no playground, and load none of them.
     pub(crate) explanation: fn(&LabHandle, &Callback<UserAction>) -> Html,
     pub(crate) button: fn(&LabHandle, &Callback<UserAction>, &ButtonRow) -> Html,
@@ -89,6 +91,7 @@ static PLAYGROUND: PlaygroundChunk = PlaygroundChunk {
     buttons: panel::view_buttons,
     node_offers: node_offers::offers,
     outcome: panel::view_outcome,
+    caption: |lab| lab.read_displayed(faultline_explain::playground::caption_of),
     explanation: panel::view_explanation,
     button: panel::view_button,
     sliders: |lab, setup, send| html! { <Controls {lab} {setup} {send} /> },

@@ -258,16 +258,27 @@ fn give_time(session: &mut Session, line: &JournalLine) {
 /// `narration_of` with its journal, as a reader who pauses here gets it. The picture
 /// points at its explanation until the next event.
 pub fn point_at_narration(session: &Session, display: &mut DisplayState) -> Option<Narration> {
-    let Some(mut narration) = narration_of(session, display.selected) else {
+    let Some(narration) = narration_when_paused(session, display) else {
         display.set_remark(session.timeline(), None);
         return None;
     };
+    point_at(session, display, &narration, None);
+    Some(narration)
+}
+
+/// What the playground says to a reader who pauses here, as the caption of a picture.
+#[must_use]
+pub fn caption_of(session: &Session, display: &DisplayState) -> Option<String> {
+    Some(narration_when_paused(session, display)?.explanation?.text)
+}
+
+fn narration_when_paused(session: &Session, display: &DisplayState) -> Option<Narration> {
+    let mut narration = narration_of(session, display.selected)?;
     run_at(session).add_journal(
         &mut narration,
         journal_of(session, display).into(),
         session.timeline().is_step_by_step(),
     );
-    point_at(session, display, &narration, None);
     Some(narration)
 }
 

@@ -43,7 +43,7 @@ pub use control_changes::{
     size_control, with_size,
 };
 pub use controls::{ControlEffect, ControlRow, caution_of, controls_of};
-pub use following::{Follower, point_at_narration};
+pub use following::{Follower, caption_of, point_at_narration};
 pub use goals::{GoalRow, goals_of};
 pub use inboxes::{Inbox, WaitingMessage, WaitingTimer, inboxes_of};
 pub use journal::Journal;
