@@ -151,6 +151,47 @@ test("with edit=0 a figure explains its run, and the reader cannot change it", a
   await page.getByRole("button", { name: /^n2, follower/, pressed: true }).waitFor();
 });
 
+/** Puts a finger on a share of the width of a control, moves it, and lifts it. */
+async function touch(page, control, share, [dx, dy] = [0, 0]) {
+  const debug = await page.context().newCDPSession(page);
+  const { x, y, width, height } = await control.boundingBox();
+  const at = (part) => [{ x: x + width * share + dx * part, y: y + height / 2 + dy * part }];
+  const send = (type, touchPoints) => debug.send("Input.dispatchTouchEvent", { type, touchPoints });
+  await send("touchStart", at(0));
+  for (const part of dx || dy ? [0.25, 0.5, 0.75, 1] : []) await send("touchMove", at(part));
+  await send("touchEnd", []);
+}
+
+test("a swipe on a timeline or a slider scrolls the host, and changes nothing", async (t) => {
+  const site = await servePage(t);
+  const host = await serveHost(t, `<body style="margin:0;height:9000px"><iframe width=380 height=560
+    style="position:fixed" src="${site}?figure=1&autoplay=0&sliders=loss#p=raft&scene=sandbox">
+    </iframe>`);
+  const options = { viewport: { width: 390, height: 664 }, hasTouch: true };
+  const { page, pageErrors } = await openMonitoredPage(t, browser, [site, host], options);
+  await page.goto(host);
+  const [loss, time] = ["Loss", "Timeline"].map((name) =>
+    page.frameLocator("iframe").getByRole("slider", { name }));
+  const value = (control) => control.getAttribute("aria-valuetext");
+  const changes = async (control, ...gesture) => {
+    const before = await value(control);
+    await touch(page, control, ...gesture);
+    await control.and(page.frameLocator("iframe").locator(`:not([aria-valuetext="${before}"])`))
+      .waitFor();
+  };
+  for (const control of [time, loss]) {
+    await changes(control, 0.8);
+    await changes(control, 0.8, [-28, 2]);
+  }
+  for (const control of [time, loss]) {
+    const [before, top] = [await value(control), await page.evaluate(() => scrollY)];
+    await touch(page, control, 0.2, [6, -120]);
+    await page.waitForFunction((from) => scrollY > from, top);
+    assert.equal(await value(control), before);
+  }
+  assert.deepEqual(pageErrors, []);
+});
+
 test("a swarm is a figure too", async (t) => {
   const { page, pageErrors } = await openFigure(t, `&sliders=fanout#${SWARM}`);
   await button(page, "Pause").click();

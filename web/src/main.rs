@@ -56,6 +56,7 @@ fn main() {
     browser::edits::apply();
     browser::composition::ignore_its_keys();
     browser::decimal_comma::keep_in_number_fields();
+    browser::swipes::guard_sliders();
     actions::focus_keeper::start();
     spawn_local(pages::open_from_address::open_initial_scenario());
 }

@@ -21,6 +21,7 @@ pub(crate) mod page_url;
 pub(crate) mod persistence;
 pub(crate) mod printing;
 pub(crate) mod run_chunks;
+pub(crate) mod swipes;
 pub(crate) mod tab_title;
 pub(crate) mod theme;
 pub(crate) mod unsaved_work;

@@ -6,6 +6,7 @@ use super::element_size::use_size;
 use super::lower_view::LowerViewProps;
 use crate::actions::user_actions::{Selection, UserAction};
 use crate::base::words;
+use crate::browser::swipes::Finger;
 use crate::diagram::geometry::Point;
 use crate::diagram::hit_test::distance;
 use crate::diagram::painter::lower_views::{paint, paint_selected};
@@ -54,7 +55,7 @@ struct Surface {
     drawing: Drawing,
     window: Span,
     /// Where the pointer was pressed, and the moment that was shown then.
-    dragged_from: Rc<Cell<Option<(i32, Time)>>>,
+    dragged_from: Rc<Cell<Option<(i32, Time, Option<Finger>)>>>,
     /// The event at which it was released without a drag.
     clicked: Rc<Cell<Option<u32>>>,
     pointed: UseStateSetter<Option<PointedEvent>>,
@@ -150,14 +151,19 @@ impl Surface {
             let _ = element.set_pointer_capture(pointer.pointer_id());
         }
         let now = self.props.lab.read(|session| session.timeline().moment().time);
-        self.dragged_from.set(Some((pointer.client_x(), now)));
+        self.dragged_from.set(Some((pointer.client_x(), now, Finger::landing(pointer))));
     }
 
     fn move_to(&self, pointer: &PointerEvent) {
-        let Some((x, time)) = self.dragged_from.get() else {
+        let Some((x, time, finger)) = self.dragged_from.get() else {
             let event = self.event_under(pointer);
             return self.pointed.set(event.map(|it| PointedEvent::new(it, &self.props.lab)));
         };
+        let finger = finger.map(|it| it.moved_to(pointer.client_x(), pointer.client_y()));
+        self.dragged_from.set(Some((x, time, finger)));
+        if finger.is_some_and(|it| it != Finger::Drags) {
+            return;
+        }
         let width = SpaceTimeDiagram::area(self.drawing.size()).size().x;
         let apart = f64::from(pointer.client_x() - x) * self.window.0 as f64 / f64::from(width);
         let there = (time.0 as f64 - apart).max(0.0) as u64;
@@ -166,7 +172,7 @@ impl Surface {
 
     fn release(&self, pointer: &PointerEvent) {
         let pressed = self.dragged_from.take();
-        let is_click = pressed.is_some_and(|(x, _)| (pointer.client_x() - x).abs() < CLICK_MAX);
+        let is_click = pressed.is_some_and(|(x, ..)| (pointer.client_x() - x).abs() < CLICK_MAX);
         self.clicked.set(if is_click { self.event_under(pointer) } else { None });
     }
 

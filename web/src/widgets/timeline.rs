@@ -3,6 +3,7 @@
 use crate::actions::course_place;
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
+use crate::browser::swipes::Finger;
 use crate::diagram::pointer_place::share_of_width;
 use crate::state::lab_handle::{LabHandle, ViewVersion};
 use crate::state::time_scale::horizon_for;
@@ -49,6 +50,30 @@ enum Press {
     Up,
     DownAt(i32),
     Dragging,
+    /// A finger changes nothing until it is clear that it does not scroll the page.
+    Touching(Finger),
+}
+
+impl Press {
+    /// The state after an event. If that moves the playhead, also how far a mark attracts it.
+    fn after(self, event: &PointerEvent) -> (Self, Option<f64>) {
+        let (x, y) = (event.client_x(), event.client_y());
+        match (event.type_().as_str(), self) {
+            ("pointerdown", _) if event.button() != 0 => (self, None),
+            ("pointerdown", _) => match Finger::landing(event) {
+                Some(finger) => (Self::Touching(finger), None),
+                None => (Self::DownAt(x), Some(MARK_REACH)),
+            },
+            ("pointermove", Self::Touching(finger)) => match finger.moved_to(x, y) {
+                Finger::Drags => (Self::Dragging, Some(0.0)),
+                finger => (Self::Touching(finger), None),
+            },
+            ("pointermove", Self::DownAt(from)) if from.abs_diff(x) < DRAG_PIXELS => (self, None),
+            ("pointermove", Self::DownAt(_) | Self::Dragging) => (Self::Dragging, Some(0.0)),
+            ("pointerup", Self::Touching(Finger::Taps(..))) => (Self::Up, Some(MARK_REACH)),
+            _ => (Self::Up, None),
+        }
+    }
 }
 
 /// The time at the right end, in microseconds. With a story it is the story's end. Otherwise it is
@@ -105,35 +130,20 @@ pub(crate) fn Timeline(props: &Props) -> Html {
             }
         }
     };
-    let onpointerdown = {
-        let (press, seek, track) = (press.clone(), seek.clone(), track.clone());
-        Callback::from(move |event: PointerEvent| {
-            if event.button() != 0 {
-                return;
-            }
-            press.replace(Press::DownAt(event.client_x()));
-            if let Some(track) = track.cast::<Element>() {
+    let on_pointer = Callback::from({
+        let track = track.clone();
+        move |event: PointerEvent| {
+            let (next, reach) = press.borrow().after(&event);
+            press.replace(next);
+            if let (Press::DownAt(_), Some(track)) = (next, track.cast::<Element>()) {
                 // Fails only if the pointer is already gone.
                 let _ = track.set_pointer_capture(event.pointer_id());
             }
-            seek(&event, MARK_REACH);
-        })
-    };
-    let onpointermove = {
-        let press = press.clone();
-        Callback::from(move |event: PointerEvent| {
-            let drags = match *press.borrow() {
-                Press::Up => false,
-                Press::DownAt(x) => x.abs_diff(event.client_x()) >= DRAG_PIXELS,
-                Press::Dragging => true,
-            };
-            if drags {
-                press.replace(Press::Dragging);
-                seek(&event, 0.0);
+            if let Some(reach) = reach {
+                seek(&event, reach);
             }
-        })
-    };
-    let stop = Callback::from(move |_: PointerEvent| *press.borrow_mut() = Press::Up);
+        }
+    });
     let all_lanes = lanes.iter().enumerate().map(|(index, lane)| draw_lane(index, lane, horizon));
     let all_marks = marks.iter().map(|(kind, time)| {
         draw_ring(classes!("timeline-mark", milestone_class(*kind)), *time, horizon)
@@ -145,8 +155,9 @@ pub(crate) fn Timeline(props: &Props) -> Html {
         <div class="timeline" role="slider" tabindex="0"
             aria-label={words::plain("page-timeline")} aria-valuemin="0"
             aria-valuemax={ms(end)} aria-valuenow={ms(now)}
-            aria-valuetext={clock} {onkeydown} {onpointerdown} {onpointermove}
-            onpointerup={stop.clone()} onpointercancel={stop}>
+            aria-valuetext={clock} {onkeydown} onpointerdown={on_pointer.clone()}
+            onpointermove={on_pointer.clone()} onpointerup={on_pointer.clone()}
+            onpointercancel={on_pointer}>
             <svg ref={track} aria-hidden="true" focusable="false">
                 <line class="timeline-track" x1="0" x2="100%" y1={FIRST_LANE_Y.to_string()}
                     y2={FIRST_LANE_Y.to_string()} />
