@@ -124,6 +124,13 @@ test("a story plays by itself, asks its question in the caption, and opens in fu
     await caption(page).locator("[aria-current=step]").filter({ hasNotText: before }).waitFor();
     await assertLayout(page);
   }
+  // Where both do not fit, the caption begins at its first word, and the answers are in sight.
+  await page.setViewportSize({ width: 320, height: 420 });
+  const box = (selector) => caption(page).locator(selector).first().boundingBox();
+  const [frame, text, answers] =
+    [await caption(page).boundingBox(), await box(".caption-text"), await box(".answers")];
+  assert.ok(text.y >= frame.y && answers.y + answers.height <= frame.y + frame.height + 1);
+  await page.setViewportSize({ width: 700, height: 600 });
   await button(question, "No").click();
   const verdict = await question.locator(".verdict b").innerText();
   assert.ok((await page.locator(".story-announcer").textContent()).includes(verdict));

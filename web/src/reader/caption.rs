@@ -1,6 +1,6 @@
 //! The caption of one moment with its question or task, or else what the reader has changed.
 
-use super::{Props, question, task};
+use super::{Layout, Props, question, task};
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
 use crate::glossary;
@@ -45,7 +45,16 @@ pub(super) fn view(props: &Props, telling: &Telling) -> Html {
     // It would be taken for the verdict on the reader's attempt.
     let has_tried = telling.has_left() || telling.task.iter().any(|task| !task.hint.is_empty());
     let decided = telling.decided.as_ref().filter(|_| !has_tried);
-    let class = classes!("current", question_class, (!telling.is_current).then_some("dimmed"));
+    let texts = html! { <>
+        { decided.map(|decided| question::view_decided(decided, telling)) }
+        <>{ for telling.captions.iter().map(view_text) }</>
+    </> };
+    // The card of a tour grows instead.
+    let scrolls = props.layout != Layout::Tour
+        && (decided.is_some() || !telling.captions.is_empty())
+        && (telling.question.is_some() || telling.task.is_some() || telling.your_move.is_some());
+    let dimmed = (!telling.is_current).then_some("dimmed");
+    let class = classes!("current", question_class, dimmed, scrolls.then_some("awaits"));
     let [before, after] = props.around_caption.clone();
     html! {
         <div key={telling.step()} {class} aria-current="step">
@@ -53,8 +62,11 @@ pub(super) fn view(props: &Props, telling: &Telling) -> Html {
             if !telling.has_begun {
                 <p class="caption-text">{ words::plain("story-begins") }</p>
             }
-            { decided.map(|decided| question::view_decided(decided, telling)) }
-            <>{ for telling.captions.iter().map(view_text) }</>
+            if scrolls {
+                <div class="caption-texts" tabindex="0">{ texts }</div>
+            } else {
+                { texts }
+            }
             { telling.question.as_ref().map(|question| question::view(question, telling, send)) }
             { task }
             { explanation }

@@ -20,7 +20,7 @@ use faultline_session::captions::Telling;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// What has to be in sight, even if the caption above it is long.
+/// What has to be in sight. The caption above it shrinks first, and scrolls by itself.
 const AWAITED: &str = ".question:has(.answer:enabled), .verdict:not([hidden]), .your-move";
 /// The button with which a task goes on, such as *Try again*.
 const TASK_BUTTON: &str = ".exercise > .primary-button:not([hidden])";
