@@ -4,9 +4,11 @@
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
 use crate::state::lab_handle::LabHandle;
+use crate::state::memory::Memory;
 use crate::widgets::icons::{Icon, icon};
 use faultline_scenario::Scenario;
 use faultline_session::Session;
+use std::rc::Rc;
 use yew::prelude::*;
 
 /// The style sheet of panes and answers.
@@ -27,6 +29,7 @@ pub(crate) struct Pane {
 pub(crate) struct PaneProps {
     /// The run from which the reader came. It is paused, and all of its protocol is loaded.
     pub(crate) lab: LabHandle,
+    pub(crate) answers: KeptAnswers,
     /// The reader's choices as the link has them: letters, digits, `.`, `_` and `-`.
     pub(crate) detail: String,
     /// Writes other choices into the link.
@@ -34,6 +37,24 @@ pub(crate) struct PaneProps {
     /// Opens a run, from which a button leads back to the question.
     pub(crate) play: Callback<Scenario>,
     pub(crate) send: Callback<UserAction>,
+}
+
+/// What the panes have found out about one protocol. The tab keeps it while they are closed, also
+/// for a reader who asks again from the run of a counter-example.
+#[derive(Clone, Default)]
+pub(crate) struct KeptAnswers(Rc<Memory>);
+
+impl KeptAnswers {
+    /// What the pane with this type has kept. See [`Memory`].
+    pub(crate) fn get<T: Default + 'static>(&self) -> Rc<T> {
+        self.0.get()
+    }
+}
+
+impl PartialEq for KeptAnswers {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
 }
 
 /// What the card is given.

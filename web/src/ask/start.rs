@@ -12,17 +12,20 @@ use std::cell::{Cell, RefCell};
 use wasm_bindgen_futures::spawn_local;
 use yew::Callback;
 
-/// The number of a run, and its epoch, which rises when its settings change.
-type RunKey = [u32; 2];
-/// The only function of the chunk.
-pub(crate) type Warn = fn(&Session, RunKey) -> Option<String>;
+/// The only function of the chunk. It takes the epoch, which changes with the run's session.
+pub(crate) type Warn = fn(&LabHandle, u32) -> Option<String>;
 
-thread_local! {
-    /// The last run for which the chunk was requested. If that fails, the next run tries again.
-    static REQUESTED_FOR: Cell<u32> = const { Cell::new(0) };
-    static LOADED_FOR: Cell<u32> = const { Cell::new(0) };
-    static CHECKED: RefCell<(RunKey, Option<StartWarning>)> = RefCell::default();
+/// The protocols for which a run has asked for the chunk. An edit of a script can name another one.
+#[derive(Default)]
+struct Loading {
+    /// If loading fails, the next run tries again.
+    requested: Cell<&'static str>,
+    loaded: Cell<&'static str>,
 }
+
+/// The epoch that was checked last, and its warning.
+#[derive(Default)]
+struct Checked(RefCell<(Option<u32>, Option<StartWarning>)>);
 
 static WARN: Warn = warn;
 
@@ -33,16 +36,17 @@ pub(crate) fn notice(lab: &LabHandle, epoch: u32, send: &Callback<UserAction>) -
     if !lab.read(has_own_start) || !offers_solver() {
         return None;
     }
-    let run = lab.number();
-    if LOADED_FOR.get() == run {
-        let warn = start_check::loaded()?;
-        return lab.read(|session| warn(session, [run, epoch]));
+    let protocol = lab.read(|session| session.timeline().protocol());
+    let loading = lab.memory::<Loading>();
+    if loading.loaded.get() == protocol {
+        return start_check::loaded()?(lab, epoch);
     }
-    if REQUESTED_FOR.replace(run) != run {
-        let (protocol, send) = (lab.read(|session| session.timeline().protocol()), send.clone());
+    if loading.requested.replace(protocol) != protocol {
+        let send = send.clone();
         spawn_local(async move {
-            if start_check::load().await && load_protocol(protocol).await {
-                LOADED_FOR.set(run.max(LOADED_FOR.get()));
+            let is_loaded = start_check::load().await && load_protocol(protocol).await;
+            if is_loaded && loading.requested.get() == protocol {
+                loading.loaded.set(protocol);
                 send.emit(UserAction::Redraw);
             }
         });
@@ -58,10 +62,12 @@ pub(super) fn has_own_start(session: &Session) -> bool {
         && !Question::of(session.timeline().protocol()).is_empty()
 }
 
-fn warn(session: &Session, run: RunKey) -> Option<String> {
-    CHECKED.with_borrow_mut(|(checked_run, warning)| {
-        if *checked_run != run {
-            (*checked_run, *warning) = (run, start_warning(session.timeline().opened_scenario()));
+fn warn(lab: &LabHandle, epoch: u32) -> Option<String> {
+    let checked = lab.memory::<Checked>();
+    let (checked_epoch, warning) = &mut *checked.0.borrow_mut();
+    lab.read(|session| {
+        if checked_epoch.replace(epoch) != Some(epoch) {
+            *warning = start_warning(session.timeline().opened_scenario());
         }
         let StartWarning { text, blame, .. } = warning.as_ref()?;
         let is_violated =

@@ -8,7 +8,7 @@ use crate::actions::focus_keeper;
 use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::scenario_request::{Route, ScenarioRequest};
 use crate::actions::user_actions::UserAction;
-use crate::answer::{Pane, PaneProps};
+use crate::answer::{KeptAnswers, Pane, PaneProps};
 use crate::base::words;
 use crate::browser::{page_url, tab_title};
 use crate::search::PANES;
@@ -25,7 +25,8 @@ use std::cell::RefCell;
 use yew::prelude::*;
 
 thread_local! {
-    /// What the reader has asked about each protocol, while the tab is closed.
+    /// What the reader has asked about each protocol, while the tab is closed. It belongs to no
+    /// run, because the reader goes on with it from the runs that its answers have opened.
     static KEPT: RefCell<Vec<Work>> = const { RefCell::new(Vec::new()) };
 }
 
@@ -44,6 +45,7 @@ struct Work {
     draft: Option<Draft>,
     /// The last situation that a run has brought. The reader's edits stay until there is another.
     brought: Option<Situation>,
+    answers: KeptAnswers,
 }
 
 /// A question in the list.
@@ -185,7 +187,8 @@ impl AskTab {
             (Subject::Situation(_), None) => Html::default(),
             (Subject::Algorithm(pane, detail), _) => {
                 let (detail, on_detail) = (detail.clone(), link.callback(Msg::Detail));
-                let props = PaneProps { lab, detail, on_detail, play, send };
+                let answers = self.work.answers.clone();
+                let props = PaneProps { lab, answers, detail, on_detail, play, send };
                 html! { <div key={pane.id} class="ask-pane">{ (pane.view)(props) }</div> }
             }
         }

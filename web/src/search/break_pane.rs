@@ -10,26 +10,23 @@ use crate::answer::{AnswerCard, PaneProps};
 use crate::base::words;
 use faultline_analysis::random_question::has_settings_of;
 use faultline_session::Session;
-use std::cell::RefCell;
+use std::cell::Cell;
 use web_sys::Element;
 use yew::prelude::*;
 
-thread_local! {
-    /// A reader who has opened one step of a counter-example comes back for the next.
-    static KEPT: RefCell<Option<Searches>> = const { RefCell::new(None) };
-}
+/// A reader who has opened one step of a counter-example comes back for the next.
+#[derive(Default)]
+struct Kept(Cell<Option<Searches>>);
 
 /// The searches that a protocol offers.
 #[derive(Default)]
 struct Searches {
-    protocol: &'static str,
     methods: Vec<Box<dyn Method>>,
     chosen: usize,
 }
 
 impl Searches {
-    fn about(session: &Session) -> Self {
-        let kept = KEPT.take().filter(|kept| kept.protocol == session.timeline().protocol());
+    fn about(session: &Session, kept: Option<Self>) -> Self {
         let mut searches = kept.unwrap_or_else(|| Self::new(session));
         // The questions remain about the reader's own run while its counter-example is open.
         let shows = |run| has_settings_of(session, run);
@@ -48,7 +45,7 @@ impl Searches {
         if let Some(every_order) = EveryOrder::about(session) {
             methods.insert(0, Box::new(every_order));
         }
-        Self { protocol: session.timeline().protocol(), methods, chosen: 0 }
+        Self { methods, chosen: 0 }
     }
 }
 
@@ -77,8 +74,9 @@ impl Component for BreakPane {
     type Properties = PaneProps;
 
     fn create(ctx: &Context<Self>) -> Self {
+        let kept = ctx.props().answers.get::<Kept>().0.take();
         Self {
-            searches: ctx.props().lab.read(Searches::about),
+            searches: ctx.props().lab.read(|session| Searches::about(session, kept)),
             slices: Slices::default(),
             error: None,
             has_new_answer: false,
@@ -171,9 +169,9 @@ impl Component for BreakPane {
         }
     }
 
-    fn destroy(&mut self, _: &Context<Self>) {
+    fn destroy(&mut self, ctx: &Context<Self>) {
         self.searches.methods.iter_mut().for_each(|method| method.stop());
-        KEPT.set(Some(std::mem::take(&mut self.searches)));
+        ctx.props().answers.get::<Kept>().0.set(Some(std::mem::take(&mut self.searches)));
     }
 }
 

@@ -9,13 +9,12 @@ use crate::why::CodeLine;
 use faultline_ask::changes::{self, Change, Finding, Inquiry, Verdict};
 use faultline_explain::why::{AlgorithmLine, Wording, algorithm_lines};
 use faultline_scenario::Scenario;
-use std::cell::RefCell;
+use std::cell::Cell;
 use yew::prelude::*;
 
-thread_local! {
-    /// A reader who has played the run comes back to its answer.
-    static KEPT: RefCell<Option<Asked>> = const { RefCell::new(None) };
-}
+/// A reader who has played the run comes back to its answer.
+#[derive(Default)]
+struct Kept(Cell<Option<Asked>>);
 
 /// A question that is being answered, or has been.
 struct Asked {
@@ -59,7 +58,8 @@ impl Component for ChangePane {
             card: NodeRef::default(),
         };
         pane.choose(ctx, &ctx.props().detail);
-        pane.asked = KEPT.take().filter(|kept| Some(&kept.change) == pane.change.as_ref());
+        let kept = ctx.props().answers.get::<Kept>().0.take();
+        pane.asked = kept.filter(|kept| Some(&kept.change) == pane.change.as_ref());
         pane
     }
 
@@ -131,8 +131,9 @@ impl Component for ChangePane {
         }
     }
 
-    fn destroy(&mut self, _: &Context<Self>) {
-        KEPT.set(self.asked.take().filter(|asked| asked.inquiry.finding().is_some()));
+    fn destroy(&mut self, ctx: &Context<Self>) {
+        let answered = self.asked.take().filter(|asked| asked.inquiry.finding().is_some());
+        ctx.props().answers.get::<Kept>().0.set(answered);
     }
 }
 
