@@ -26,10 +26,9 @@ const DRAW_EVERY_MS: f64 = 80.0;
 /// A dot: its row and its seed.
 pub(super) type DotId = (usize, u64);
 
-thread_local! {
-    /// The last comparison, for a reader who returns from one of its runs.
-    static KEPT: Cell<Option<Shown>> = const { Cell::new(None) };
-}
+/// The run's last comparison, for a reader who returns from one of its dots.
+#[derive(Default)]
+struct Kept(Cell<Option<Shown>>);
 
 /// A comparison, and what the reader has done with it.
 pub(super) struct Shown {
@@ -56,6 +55,7 @@ pub(super) struct Pane {
     pub(super) shown: Option<Shown>,
     pub(super) offered: Rc<Offered>,
     pub(super) section: NodeRef,
+    kept: Rc<Kept>,
     has_taken_focus: bool,
     drawn_at_ms: f64,
     frame: Option<AnimationFrame>,
@@ -89,6 +89,7 @@ impl Component for Pane {
             shown: None,
             offered: Rc::default(),
             section: NodeRef::default(),
+            kept: ctx.props().lab.memory(),
             has_taken_focus: false,
             drawn_at_ms: 0.0,
             frame: None,
@@ -170,7 +171,7 @@ impl Component for Pane {
 
     fn destroy(&mut self, _: &Context<Self>) {
         if self.shown.is_some() {
-            KEPT.set(self.shown.take());
+            self.kept.0.set(self.shown.take());
         }
     }
 }
@@ -202,7 +203,7 @@ impl Pane {
             send.emit(UserAction::Banner(Some(error.to_string())));
             begin(Choice::default())
         });
-        let earlier = self.shown.take().or_else(|| KEPT.take());
+        let earlier = self.shown.take().or_else(|| self.kept.0.take());
         let Ok(comparison) = comparison else { return };
         let chart = comparison.chart();
         tab_title::set(&chart.title);

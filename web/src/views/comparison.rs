@@ -25,10 +25,9 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlSelectElement};
 use yew::prelude::*;
 
-thread_local! {
-    /// The protocol that was chosen last: the view may be closed in between.
-    static CHOSEN: Cell<Option<&'static str>> = const { Cell::new(None) };
-}
+/// The protocol that was chosen last for this run: the view may be closed in between.
+#[derive(Default)]
+struct Chosen(Cell<Option<&'static str>>);
 
 /// The view.
 pub(super) struct ComparisonView {
@@ -61,7 +60,8 @@ impl Component for ComparisonView {
 
     fn create(ctx: &Context<Self>) -> Self {
         let known = ctx.props().lab.read(other_protocol::protocols_for_same_problem);
-        let chosen = CHOSEN.get().filter(|chosen| known.iter().any(|(id, _)| id == chosen));
+        let chosen = ctx.props().lab.memory::<Chosen>().0.get();
+        let chosen = chosen.filter(|chosen| known.iter().any(|(id, _)| id == chosen));
         if chosen.is_some() && ctx.props().beside.is_none() {
             ctx.link().send_message(Msg::Choose(chosen));
         }
@@ -80,7 +80,7 @@ impl Component for ComparisonView {
         match msg {
             Msg::Frame => return self.draw_frame(ctx),
             Msg::Choose(Some(protocol)) => {
-                CHOSEN.set(Some(protocol));
+                ctx.props().lab.memory::<Chosen>().0.set(Some(protocol));
                 self.protocol = Some(protocol);
                 self.other = None;
                 self.remark = words::plain("page-compare-loading");
@@ -88,7 +88,7 @@ impl Component for ComparisonView {
                 ctx.link().send_future(load);
             }
             Msg::Choose(None) => {
-                CHOSEN.set(None);
+                ctx.props().lab.memory::<Chosen>().0.set(None);
                 self.protocol = None;
                 self.open_other(ctx);
             }

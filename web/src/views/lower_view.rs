@@ -46,7 +46,10 @@ static LOWER_VIEW: LowerViewChunk = LowerViewChunk {
             LowerView::Logs => html! { <LogView ..props /> },
             LowerView::Clients => html! { <ClientView ..props /> },
             LowerView::Chart => html! { <MetricChart ..props /> },
-            LowerView::Comparison => html! { <ComparisonView ..props /> },
+            LowerView::Comparison => {
+                let key = props.lab.number();
+                html! { <ComparisonView {key} ..props /> }
+            }
         }
     },
 };
