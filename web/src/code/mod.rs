@@ -72,9 +72,13 @@ static CODE: CodeChunk = CodeChunk {
 
 chunk!(code_panel, crate::code::CODE, crate::code::CodeChunk);
 
-thread_local! {
-    /// Whether the editor has another text than the program that runs.
-    pub(crate) static HAS_CHANGES: Cell<bool> = const { Cell::new(false) };
+/// Whether the editor has another text than the program that runs.
+#[derive(Default)]
+struct HasChanges(Cell<bool>);
+
+/// Whether the editor beside this run has changes that the run lacks.
+pub(crate) fn has_changes(lab: &LabHandle) -> bool {
+    lab.memory::<HasChanges>().0.get()
 }
 
 /// Loads the panel and the engine, without which no program opens.

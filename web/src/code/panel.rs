@@ -6,7 +6,7 @@ use super::exercise::Checking;
 use super::open_exercise::{OpenExercise, subject_title};
 use super::search::Searching;
 use super::verdict::Verdict;
-use super::{HAS_CHANGES, Props, choice, files, kept};
+use super::{HasChanges, Props, choice, files, kept};
 use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::{LowerView, Selection, UserAction};
 use crate::base::words;
@@ -217,7 +217,7 @@ impl Component for CodePanel {
                 ctx.props().send.emit(UserAction::ShowView(Some(LowerView::Clients)));
             }
         }
-        HAS_CHANGES.set(self.has_changes());
+        ctx.props().lab.memory::<HasChanges>().0.set(self.has_changes());
         let has_work = self.verdict.is_at_work()
             || self.search.is_at_work()
             || self.checking.is_at_work()

@@ -3,7 +3,16 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-thread_local! {
-    /// The text in the editor of scripts, while the open run is not all of it.
-    pub(crate) static UNPLAYABLE: RefCell<Option<Rc<str>>> = const { RefCell::new(None) };
+/// The text in the editor of scripts, while the run is not all of it. The run's memory has it.
+#[derive(Default)]
+pub(crate) struct Unplayable(RefCell<Option<Rc<str>>>);
+
+impl Unplayable {
+    pub(crate) fn get(&self) -> Option<Rc<str>> {
+        self.0.borrow().clone()
+    }
+
+    pub(crate) fn set(&self, text: Option<Rc<str>>) {
+        self.0.replace(text);
+    }
 }

@@ -16,7 +16,8 @@ const UNSAVED_KEY: &str = "faultline-open-script-unsaved";
 const LINE_KEY: &str = "faultline-open-script-line";
 
 thread_local! {
-    /// The text of this tab, and whether its storage has that.
+    /// The text of this tab, and whether its storage has that. Without storage, nothing else
+    /// brings the text back after a visit to another page.
     static OPEN: RefCell<Option<(Rc<str>, bool)>> = const { RefCell::new(None) };
 }
 

@@ -10,9 +10,10 @@ use crate::actions::user_actions::UserAction;
 use crate::base::words;
 use crate::browser::crash_guard::{CrashGuard, has_crashed};
 use crate::browser::page_url;
-use crate::dialog::script_link::UNPLAYABLE;
+use crate::dialog::script_link::Unplayable;
 use crate::opening::local_files;
 use crate::stage::handling::VIEW_WRITER;
+use crate::state::lab_handle::LabHandle;
 use crate::widgets::frame_loop::place_playhead;
 use crate::widgets::playback_controls::PlaybackRefs;
 use faultline_kernel::{NodeId, Time};
@@ -26,10 +27,10 @@ use yew::prelude::*;
 /// While the run plays, the cursor follows it this often.
 const FOLLOW_MS: u32 = 100;
 
-thread_local! {
-    /// Sends a message to the open editor.
-    static OPEN: RefCell<Callback<Msg>> = RefCell::default();
-}
+/// Sends a message to the editor beside a run. The editor holds that run, so it has to remove this
+/// when it closes, or else neither would be freed.
+#[derive(Default)]
+struct OpenEditor(RefCell<Option<Callback<Msg>>>);
 
 /// The editor.
 pub(super) struct Editor {
@@ -69,6 +70,8 @@ pub(super) struct Editor {
     pub(super) choose: Callback<String>,
     pub(super) delete: Callback<()>,
     write_view: Callback<&'static str>,
+    /// What it has put into [`OpenEditor`].
+    receive: Callback<Msg>,
 }
 
 /// What the editor says below the text.
@@ -116,8 +119,8 @@ pub(super) enum Msg {
 }
 
 /// See [`super::ScriptEditorChunk::takes`].
-pub(super) fn takes(action: &UserAction) -> bool {
-    let editor = OPEN.with_borrow(Callback::clone);
+pub(super) fn takes(lab: &LabHandle, action: &UserAction) -> bool {
+    let editor = lab.memory::<OpenEditor>().0.borrow().clone().unwrap_or_default();
     // These share or change the run.
     if action.opens_overlay() || action.intervenes() {
         editor.emit(Msg::Settle);
@@ -143,7 +146,8 @@ impl Component for Editor {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
-        OPEN.set(ctx.link().callback(|msg: Msg| msg));
+        let receive = ctx.link().callback(|msg: Msg| msg);
+        ctx.props().lab.memory::<OpenEditor>().0.replace(Some(receive.clone()));
         let write_view = ctx.link().callback(Msg::View);
         VIEW_WRITER.set(Some(write_view.clone()));
         let Props { text, lab, .. } = ctx.props();
@@ -180,6 +184,7 @@ impl Component for Editor {
             choose: ctx.link().callback(Msg::Choose),
             delete: ctx.link().callback(|()| Msg::Delete),
             write_view,
+            receive,
         }
     }
 
@@ -259,9 +264,13 @@ impl Component for Editor {
         }
     }
 
-    fn destroy(&mut self, _: &Context<Self>) {
-        UNPLAYABLE.set(None);
+    fn destroy(&mut self, ctx: &Context<Self>) {
+        let lab = &ctx.props().lab;
         // The next editor may be there already.
+        let own = lab.memory::<OpenEditor>().0.borrow_mut().take_if(|it| *it == self.receive);
+        if own.is_some() {
+            lab.memory::<Unplayable>().set(None);
+        }
         VIEW_WRITER.with_borrow_mut(|writer| drop(writer.take_if(|it| *it == self.write_view)));
     }
 }

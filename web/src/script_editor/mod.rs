@@ -48,7 +48,7 @@ pub(crate) struct ScriptEditorChunk {
     /// The first tools above the picture.
     pub(crate) tools: fn(&LabHandle, Option<Tool>, &Callback<UserAction>) -> Html,
     /// Carries out an action in the place of the page, and returns whether it did.
-    pub(crate) takes: fn(&UserAction) -> bool,
+    pub(crate) takes: fn(&LabHandle, &UserAction) -> bool,
     /// Whether a text is one of the examples, and so not the work of the user.
     pub(crate) is_example: fn(&str) -> bool,
     /// The text as it is now.

@@ -6,14 +6,9 @@ use crate::base::words;
 use crate::browser::run_chunks::{load_protocol, sequence_diagram};
 use crate::browser::{mount_page, page_url};
 use crate::opening::scenario_loading::LoadOutcome;
+use faultline_scenario::catalogue::protocol_catalogue::is_loaded;
 use faultline_scenario::{ScenarioFile, script};
-use std::cell::RefCell;
 use std::sync::Once;
-
-thread_local! {
-    /// The protocols whose chunks are there.
-    static LOADED: RefCell<Vec<&'static str>> = const { RefCell::new(Vec::new()) };
-}
 
 /// See [`super::load`]. The scenario only holds the place until the editor has played its text.
 pub(super) async fn open(request: &mut ScenarioRequest, outcome: LoadOutcome) -> LoadOutcome {
@@ -83,12 +78,10 @@ fn wrong_script(source: &Source) -> Option<String> {
 pub(super) fn missing_protocol(text: &str) -> Option<&'static str> {
     let protocol =
         script::protocol(Some(text).filter(|it| it.len() <= faultline_script::BYTES_MAX)?)?;
-    LOADED.with_borrow(|loaded| (!loaded.contains(&protocol)).then_some(protocol))
+    (!is_loaded(protocol) || sequence_diagram::loaded().is_none()).then_some(protocol)
 }
 
 /// Loads a protocol with all its views; `false` if that fails.
 pub(super) async fn load(protocol: &'static str) -> bool {
-    let is_loaded = load_protocol(protocol).await && sequence_diagram::load().await;
-    LOADED.with_borrow_mut(|loaded| loaded.extend(is_loaded.then_some(protocol)));
-    is_loaded
+    load_protocol(protocol).await && sequence_diagram::load().await
 }

@@ -8,7 +8,7 @@ use super::moments::Moments;
 use super::{Props, edits, examples, opening, remarks};
 use crate::actions::user_actions::UserAction;
 use crate::browser::crash_guard::CrashGuard;
-use crate::dialog::script_link::UNPLAYABLE;
+use crate::dialog::script_link::Unplayable;
 use crate::state::lab_handle::OpenRun;
 use faultline_kernel::Time;
 use faultline_scenario::script::{self, Played};
@@ -76,7 +76,7 @@ impl Editor {
     /// Shows the run of the text. If it cannot even start, the picture stays as it was.
     pub(super) fn read(&mut self, ctx: &Context<Self>) {
         let text = self.draft.text().clone();
-        UNPLAYABLE.set(Some(text.clone()));
+        ctx.props().lab.memory::<Unplayable>().set(Some(text.clone()));
         // Pausing is always possible.
         let _ = ctx.props().lab.apply(Command::Pause);
         self.guard = None;
@@ -155,7 +155,7 @@ impl Editor {
             lab.replace(OpenRun::new(session));
             send.emit(UserAction::RunReplaced);
         }
-        UNPLAYABLE.set(played.error().map(|_| self.draft.text().clone()));
+        lab.memory::<Unplayable>().set(played.error().map(|_| self.draft.text().clone()));
         self.replay.places = lab.read(edits::places);
         is_another
     }

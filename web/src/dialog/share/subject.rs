@@ -14,7 +14,7 @@ use crate::actions::tour_place::TourPlace;
 use crate::base::words;
 use crate::browser::page_url;
 use crate::code;
-use crate::dialog::script_link::UNPLAYABLE;
+use crate::dialog::script_link::Unplayable;
 use crate::opening::script_player::failed_check_in;
 use crate::state::lab_handle::LabHandle;
 use faultline_analysis::swarm::SwarmSession;
@@ -125,7 +125,7 @@ impl Subject {
 
     /// The run of a tour, story, playground, script or trace.
     pub(crate) fn of_session(lab: &LabHandle, tour: Option<TourTargets>) -> Self {
-        if let Some(text) = UNPLAYABLE.with_borrow(Clone::clone) {
+        if let Some(text) = lab.memory::<Unplayable>().get() {
             return Self::of_unplayable(&text);
         }
         let run = Run::of_session(lab, tour.as_ref().map(|tour| tour.place));
@@ -202,7 +202,7 @@ fn warnings(lab: &LabHandle) -> Vec<String> {
     let others = [
         (lab.read(|session| session.timeline().is_recording()), "recording-cannot-link"),
         (lab.has_program(), "page-share-code"),
-        (lab.has_program() && code::HAS_CHANGES.get(), "page-share-code-changed"),
+        (lab.has_program() && code::has_changes(lab), "page-share-code-changed"),
     ];
     let others = others.into_iter().filter(|(applies, _)| *applies);
     failure.into_iter().chain(others.map(|(_, word)| words::plain(word))).collect()

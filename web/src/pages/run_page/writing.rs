@@ -24,7 +24,7 @@ impl RunPage {
 
     /// Whether the editor carries out this action. An intervention becomes a line of its text.
     pub(super) fn is_for_script(&self, action: &UserAction) -> bool {
-        self.script_editor().is_some_and(|editor| (editor.takes)(action))
+        self.script_editor().is_some_and(|editor| (editor.takes)(&self.lab, action))
     }
 
     /// Opens the branch that is shown in the editor, at the moment that is shown.

@@ -189,6 +189,12 @@ pub async fn load(protocol: &str) -> bool {
     true
 }
 
+/// Whether [`load`] has succeeded for this protocol.
+#[must_use]
+pub fn is_loaded(protocol: &str) -> bool {
+    entry(protocol).is_some_and(|entry| entry.loaded.get().is_some())
+}
+
 /// Loads what the playground of a protocol needs. For the first protocol that is much less than
 /// its stories. Returns `false` if that fails.
 pub async fn load_playground(protocol: &str) -> bool {
