@@ -10,6 +10,7 @@ use gloo::utils::{document, window};
 use js_sys::Array;
 use std::cell::RefCell;
 use std::iter::successors;
+use std::rc::Rc;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{
@@ -36,11 +37,12 @@ const SUCCESSORS: [(&str, &str); 7] = [
 ];
 
 thread_local! {
-    /// Where the keyboard is: in the page, and then in the dialog above it.
-    static PLACES: RefCell<Vec<Place>> = const { RefCell::new(Vec::new()) };
     /// The element to which this module has moved the focus, until the user goes on from there.
     static STAND_IN: RefCell<Option<Element>> = const { RefCell::new(None) };
 }
+
+/// Where the keyboard is: in the page, and then in the dialog above it.
+type Places = RefCell<Vec<Place>>;
 
 /// A control and its surroundings, as they were when it got the focus.
 #[derive(Clone)]
@@ -54,17 +56,20 @@ struct Place {
 
 /// Follows the focus from now on, unless a pointer has placed it.
 pub(crate) fn start() {
-    let on_change = Closure::<dyn Fn()>::new(restore).into_js_value();
+    let places = Rc::<Places>::default();
+    let known = places.clone();
+    let restore_now = move || restore(&known);
+    let on_change = Closure::<dyn Fn()>::new(restore_now.clone()).into_js_value();
     let Ok(observer) = MutationObserver::new(on_change.unchecked_ref()) else { return };
     // A style such as `:has()` can hide a control without a change to it or to its ancestors.
     // The focus moves after the frame: the browser reports a loop if a new control is observed now.
-    let restore_soon = || drop(Timeout::new(0, restore).forget());
+    let restore_soon = move || drop(Timeout::new(0, restore_now.clone()).forget());
     let on_resize = Closure::<dyn Fn()>::new(restore_soon).into_js_value();
     let Ok(sizes) = ResizeObserver::new(on_resize.unchecked_ref()) else { return };
     for kind in ["focusin", "keydown", "pointerdown"] {
-        let (observer, sizes) = (observer.clone(), sizes.clone());
+        let (places, observer, sizes) = (places.clone(), observer.clone(), sizes.clone());
         let options = EventListenerOptions::run_in_capture_phase();
-        let on_event = move |event: &Event| follow(event, &observer, &sizes);
+        let on_event = move |event: &Event| follow(event, &places, &observer, &sizes);
         EventListener::new_with_options(&window(), kind, options, on_event).forget();
     }
 }
@@ -89,7 +94,7 @@ fn is(element: &Element, selector: &str) -> bool {
     element.matches(selector).unwrap_or(false)
 }
 
-fn follow(event: &Event, observer: &MutationObserver, sizes: &ResizeObserver) {
+fn follow(event: &Event, places: &Places, observer: &MutationObserver, sizes: &ResizeObserver) {
     STAND_IN.take();
     let control = match event.dyn_ref().map(KeyboardEvent::key).as_deref() {
         // These keys press a control, even one that a pointer has focused.
@@ -100,7 +105,7 @@ fn follow(event: &Event, observer: &MutationObserver, sizes: &ResizeObserver) {
     };
     observer.disconnect();
     sizes.disconnect();
-    let Some(control) = control else { return PLACES.set(Vec::new()) };
+    let Some(control) = control else { return places.borrow_mut().clear() };
     sizes.observe(&control);
     let path: Vec<Element> = successors(Some(control.clone()), |it| it.parent_element()).collect();
     // Only the path is observed, so a picture that changes costs nothing.
@@ -113,16 +118,15 @@ fn follow(event: &Event, observer: &MutationObserver, sizes: &ResizeObserver) {
     }
     let dialog = control.closest("dialog").ok().flatten();
     let all_controls = document().query_selector_all(CONTROLS).ok();
-    PLACES.with_borrow_mut(|places| {
-        places.retain(|place| dialog.is_some() && place.dialog.is_none());
-        places.push(Place { control, path, dialog, all_controls });
-    });
+    let mut places = places.borrow_mut();
+    places.retain(|place| dialog.is_some() && place.dialog.is_none());
+    places.push(Place { control, path, dialog, all_controls });
 }
 
-fn restore() {
+fn restore(places: &Places) {
     let is_open = |dialog: &Element| dialog.is_connected() && dialog.has_attribute("open");
     let is_left = |place: &&Place| place.dialog.as_ref().is_none_or(is_open);
-    let place = PLACES.with_borrow(|places| places.iter().rfind(is_left).cloned());
+    let place = places.borrow().iter().rfind(is_left).cloned();
     let Some(place) = place.filter(|_| document().has_focus().unwrap_or(false)) else { return };
     // The browser takes the focus from a hidden or disabled control only in the next frame.
     if focused().is_some_and(|element| is_usable(&element)) {
