@@ -1,11 +1,12 @@
 //! The map of concepts and their pages, as an address names them.
 
-use std::cell::Cell;
+use crate::browser::loader;
 
-thread_local! {
-    /// Whether a concept opens with its run unless the link asks for its graph. That is so in a
-    /// frame and with options of the run, because the host's messages and the options need one.
-    pub(crate) static PREFERS_RUN: Cell<bool> = const { Cell::new(false) };
+/// Whether a concept opens with its run unless the link asks for its graph. That is so in a frame
+/// and with options of the run, because the host's messages and the options need one.
+fn prefers_run() -> bool {
+    // Native tests have no loader.
+    cfg!(target_family = "wasm") && !loader::has_first_screen()
 }
 
 /// What an address shows instead of the lab.
@@ -17,6 +18,8 @@ pub(crate) enum ConceptsPage {
     Concept(String),
     /// The page of a concept with its run or its diagram in the place of its graph.
     Example(String),
+    /// The page of a concept at a sentence that *Find* has quoted. Its address lacks the sentence.
+    Passage { concept: &'static str, sentence: &'static str },
     /// A page about courses, which `course/` draws. [`super::course_place`] says which.
     Course,
 }
@@ -24,12 +27,16 @@ pub(crate) enum ConceptsPage {
 impl ConceptsPage {
     /// The place that the fragment of an address names, if it does.
     pub(crate) fn in_fragment(fragment: &str) -> Option<Self> {
+        Self::read(fragment, prefers_run())
+    }
+
+    fn read(fragment: &str, prefers_run: bool) -> Option<Self> {
         match fragment.split_once('=') {
             None if fragment == "map" => Some(Self::Map),
             Some(("c", rest)) => Some(match rest.split_once('&') {
                 Some((id, "run")) => Self::Example(id.to_owned()),
                 Some((id, "graph")) => Self::Concept(id.to_owned()),
-                _ if PREFERS_RUN.get() => Self::Example(rest.to_owned()),
+                _ if prefers_run => Self::Example(rest.to_owned()),
                 _ => Self::Concept(rest.to_owned()),
             }),
             _ => None,
@@ -38,13 +45,32 @@ impl ConceptsPage {
 
     /// The fragment of a link to it.
     pub(crate) fn fragment(&self) -> String {
+        self.write(prefers_run())
+    }
+
+    fn write(&self, prefers_run: bool) -> String {
         match self {
             Self::Map => "map".to_owned(),
-            Self::Concept(id) if PREFERS_RUN.get() => ["c=", id, "&graph"].concat(),
-            Self::Example(id) if !PREFERS_RUN.get() => ["c=", id, "&run"].concat(),
+            Self::Concept(id) if prefers_run => ["c=", id, "&graph"].concat(),
+            Self::Example(id) if !prefers_run => ["c=", id, "&run"].concat(),
             Self::Concept(id) | Self::Example(id) => ["c=", id].concat(),
+            Self::Passage { concept, .. } => ["c=", concept].concat(),
             Self::Course => super::course_place::COURSES_LINK.to_owned(),
         }
+    }
+
+    /// The id of its concept or region.
+    pub(crate) fn id(&self) -> Option<&str> {
+        match self {
+            Self::Map | Self::Course => None,
+            Self::Concept(id) | Self::Example(id) => Some(id),
+            Self::Passage { concept, .. } => Some(concept),
+        }
+    }
+
+    /// Whether it shows a concept's run or diagram in the place of its graph.
+    pub(crate) fn is_example(&self) -> bool {
+        matches!(self, Self::Example(_)) || matches!(self, Self::Passage { .. }) && prefers_run()
     }
 }
 
@@ -72,9 +98,16 @@ mod tests {
         }
         for place in [ConceptsPage::Map, concept, ConceptsPage::Example("quorum".to_owned())] {
             for prefers_run in [true, false] {
-                PREFERS_RUN.set(prefers_run);
-                assert_eq!(ConceptsPage::in_fragment(&place.fragment()).as_ref(), Some(&place));
+                let read = ConceptsPage::read(&place.write(prefers_run), prefers_run);
+                assert_eq!(read.as_ref(), Some(&place));
             }
         }
+    }
+
+    #[test]
+    fn a_passage_has_the_plain_address_of_its_concept() {
+        let passage = ConceptsPage::Passage { concept: "quorum", sentence: "Five friends" };
+        assert_eq!([true, false].map(|prefers_run| passage.write(prefers_run)), ["c=quorum"; 2]);
+        assert_eq!(passage.id(), Some("quorum"));
     }
 }

@@ -9,7 +9,6 @@ pub(crate) mod focus_keeper;
 pub(crate) mod handover;
 pub(crate) mod keyboard_shortcuts;
 pub(crate) mod page_turn;
-pub(crate) mod quotation;
 pub(crate) mod scenario_request;
 pub(crate) mod tour_place;
 pub(crate) mod setting_change;

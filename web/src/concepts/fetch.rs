@@ -38,8 +38,7 @@ pub(super) fn page(id: &str) -> Option<Rc<Page>> {
 
 /// The region that a place shows.
 pub(super) fn region(place: &ConceptsPage) -> Option<&'static Region> {
-    let (ConceptsPage::Concept(id) | ConceptsPage::Example(id)) = place else { return None };
-    atlas()?.region(id.strip_prefix(REGION)?)
+    atlas()?.region(place.id()?.strip_prefix(REGION)?)
 }
 
 /// The address of a region.
@@ -48,7 +47,7 @@ pub(super) fn region_link(region: &Region) -> String {
 }
 
 /// Fetches what a place shows. See [`super::fetch()`].
-pub(super) async fn fetch(place: ConceptsPage) -> Fetched {
+pub(super) async fn fetch(place: ConceptsPage, is_by_host: bool) -> Fetched {
     static PREPARE: Once = Once::new();
     PREPARE.call_once(|| {
         words::add(include_str!(concat!(env!("OUT_DIR"), "/concepts.txt")));
@@ -67,19 +66,21 @@ pub(super) async fn fetch(place: ConceptsPage) -> Fetched {
         ATLAS.get_or_init(|| atlas);
     }
     // A place without a run has the first scenario behind it, for the way into the lab.
-    let id = match &place {
-        ConceptsPage::Concept(id) | ConceptsPage::Example(id) if region(&place).is_none() => id,
+    let id = match place.id() {
+        Some(id) if region(&place).is_none() => id,
         _ => return Fetched::Place(String::new()),
     };
     // The id comes from the address: only one that the map knows becomes the name of a file.
     let Some(concept) = map().and_then(|map| map.get(id)) else {
-        let id = TextArgument::from(id.clone());
+        let id = TextArgument::from(id.to_owned());
         return Fetched::Unknown(words::say("page-no-concept", &[("id", id)]));
     };
     if !fetch_page(concept).await {
         return Fetched::Unavailable;
     }
-    remember_visit(id);
+    if !is_by_host {
+        remember_visit(id);
+    }
     // The graph does not wait for the protocol of the run.
     Fetched::Place(if super::has_run(&place) { run_link(concept) } else { String::new() })
 }

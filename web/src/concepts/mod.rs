@@ -18,6 +18,7 @@ mod concept_links;
 mod fetch;
 mod linked_text;
 mod passage;
+mod quotation;
 pub(crate) mod visits;
 
 use crate::actions::concepts_page::ConceptsPage;
@@ -51,9 +52,9 @@ pub(crate) struct HtmlAroundRun {
 
 /// The functions of the chunk.
 pub(crate) struct ConceptsChunk {
-    fetch: fn(ConceptsPage) -> FetchFuture,
+    fetch: fn(ConceptsPage, bool) -> FetchFuture,
     view: fn(&PlaceProps<'_>) -> HtmlAroundRun,
-    send_request: fn(NodeId) -> bool,
+    chosen_request: fn(&LabHandle, NodeId) -> Option<UserAction>,
 }
 
 type FetchFuture = Pin<Box<dyn Future<Output = Fetched>>>;
@@ -69,20 +70,21 @@ pub(crate) enum Fetched {
 }
 
 static CONCEPTS: ConceptsChunk = ConceptsChunk {
-    fetch: |place| Box::pin(fetch::fetch(place)),
+    fetch: |place, is_by_host| Box::pin(fetch::fetch(place, is_by_host)),
     view: page::view,
-    send_request: request_choice::send,
+    chosen_request: request_choice::chosen,
 };
 
 chunk!(concepts, crate::concepts::CONCEPTS, crate::concepts::ConceptsChunk);
 
-/// Fetches what a place shows.
-pub(crate) async fn fetch(place: ConceptsPage) -> Fetched {
+/// Fetches what a place shows. Its concept counts as visited, unless a host has asked for it,
+/// whose messages store nothing.
+pub(crate) async fn fetch(place: ConceptsPage, is_by_host: bool) -> Fetched {
     if !glossary::fetch().await || !concepts::load().await {
         return Fetched::Unavailable;
     }
     match concepts::loaded() {
-        Some(concepts) => (concepts.fetch)(place).await,
+        Some(concepts) => (concepts.fetch)(place, is_by_host).await,
         None => Fetched::Unavailable,
     }
 }
@@ -92,20 +94,17 @@ pub(crate) fn view(props: &PlaceProps<'_>) -> HtmlAroundRun {
     concepts::loaded().map(|concepts| (concepts.view)(props)).unwrap_or_default()
 }
 
-/// Sends a node the request that the reader has chosen; `false` if none is chosen.
-pub(crate) fn send_request(node: NodeId) -> bool {
-    concepts::loaded().is_some_and(|concepts| (concepts.send_request)(node))
+/// The action that sends a node the request that the reader has chosen, if there is one.
+pub(crate) fn chosen_request(lab: &LabHandle, node: NodeId) -> Option<UserAction> {
+    (concepts::loaded()?.chosen_request)(lab, node)
 }
 
 /// The concept of which the place is the page.
 pub(crate) fn concept(place: &ConceptsPage) -> Option<&'static ConceptSummary> {
-    match place {
-        ConceptsPage::Map | ConceptsPage::Course => None,
-        ConceptsPage::Concept(id) | ConceptsPage::Example(id) => glossary::map()?.get(id),
-    }
+    glossary::map()?.get(place.id()?)
 }
 
 /// Whether the place shows the run of a concept.
 pub(crate) fn has_run(place: &ConceptsPage) -> bool {
-    matches!(place, ConceptsPage::Example(_)) && concept(place).is_some_and(ConceptSummary::has_run)
+    place.is_example() && concept(place).is_some_and(ConceptSummary::has_run)
 }

@@ -12,24 +12,31 @@ use faultline_scenario::link;
 use faultline_session::Command;
 use gloo::utils::document;
 use std::cell::Cell;
+use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-thread_local! {
-    /// The scenario that the reader has asked to see running, before it is open.
-    static SKIPPED: Cell<&'static str> = const { Cell::new("") };
+/// The scenario that the reader has asked to see running. It plays as soon as it is open.
+pub(super) type Skipped = Rc<Cell<&'static str>>;
+
+#[derive(Properties, PartialEq)]
+pub(super) struct SkippingProps {
+    pub(super) view: Callback<Skipped, Html>,
 }
 
-/// Lets this scenario play from its start as soon as it is open.
-pub(super) fn skip(scenario: &'static str) {
-    SKIPPED.set(scenario);
+/// Stays in the page from the graph of a concept to its example, which is another run. So it can
+/// tell the opening of that run which button has led there.
+#[component]
+pub(super) fn Skipping(props: &SkippingProps) -> Html {
+    props.view.emit(use_memo((), |()| Cell::default()))
 }
 
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {
     /// Protocol and name, such as `raft/first-leader`.
     pub(super) scenario: &'static str,
+    pub(super) skipped: Skipped,
     /// The moment at which the run was opened.
     pub(super) moment: Time,
     pub(super) caption: String,
@@ -60,7 +67,7 @@ impl Component for Opening {
     fn create(ctx: &Context<Self>) -> Self {
         let mut opening = Self { revision: None, is_over: false, passes_focus: false };
         opening.follow_run(ctx.props());
-        if SKIPPED.take() == ctx.props().scenario {
+        if ctx.props().skipped.take() == ctx.props().scenario {
             ctx.link().send_message(PlayFromStart);
         }
         opening

@@ -2,7 +2,8 @@
 
 use super::graph::ConceptGraph;
 use super::navigation::{OpensAtTop, open_in_place};
-use super::opening::{self, Opening};
+use super::opening::{Opening, Skipped, Skipping};
+use super::quotation::Quotation;
 use super::region::RegionGraph;
 use super::request_choice::RequestChoice;
 use super::still_figure::{FigurePlace, view_figure};
@@ -11,7 +12,6 @@ use super::whole_map::WholeMap;
 use super::{HtmlAroundRun, PlaceProps, fetch};
 use crate::actions::concepts_page::ConceptsPage;
 use crate::actions::course_place;
-use crate::actions::quotation::Quotation;
 use crate::actions::user_actions::{Dialog, Tool, UserAction};
 use crate::base::words;
 use crate::browser::{page_url, tab_title};
@@ -36,7 +36,7 @@ pub(super) fn view(props: &PlaceProps<'_>) -> HtmlAroundRun {
     }
     let page = ConceptPage { props, concept, page };
     match props.place {
-        ConceptsPage::Example(_) => page.with_example(),
+        place if place.is_example() => page.with_example(),
         _ if page_url::view_options().is_figure() => page.as_figure(),
         _ => page.with_graph(),
     }
@@ -71,10 +71,11 @@ impl ConceptPage<'_> {
         let tour = self.link_to_tour();
         let class = if tour.is_some() { "button see-it" } else { "primary-button see-it" };
         let button = self.link_to(self.example(), class, icon(Icon::Play), label);
-        let plays = self
-            .opens_with_run()
-            .then(|| Callback::from(|_| opening::skip(&concept.live.scenario)));
-        let buttons = html! { <>{ tour }<div onclick={plays}>{ button }</div></> };
+        let opens_with_run = self.opens_with_run();
+        let buttons = move |skipped: Skipped| {
+            let plays = opens_with_run.then_some(move |_| skipped.set(&concept.live.scenario));
+            html! { <>{ tour.clone() }<div onclick={plays}>{ button.clone() }</div></> }
+        };
         // The run of the concept is not open yet, so the page does not know its protocol.
         let protocol = self.protocol();
         let of_header = send.reform(move |action| match (action, protocol) {
@@ -86,46 +87,56 @@ impl ConceptPage<'_> {
             header: html! { <Header send={of_header} /> },
             above_run: self.view_above(html! { <ConceptGraph {concept} is_figure=false {send} /> }),
             over_run: Html::default(),
-            below_run: self.view_below(buttons),
+            below_run: self.view_below(buttons.into()),
         }
     }
 
     fn with_example(&self) -> HtmlAroundRun {
         let PlaceProps { lab, tool, send, .. } = *self.props;
         let concept = self.concept;
-        let opening = self.page.opening.as_ref().map(|opening| {
-            html! {
-                <Opening key={lab.number()} scenario={concept.live.scenario.as_str()}
-                    moment={Time(opening.at_us)} caption={opening.caption.clone()}
-                    figure={self.figure_at(FigurePlace::BeforeRun)} lab={lab.clone()}
-                    view_version={lab.view_version(0)} send={send.clone()} />
-            }
-        });
-        let requests = (tool == Some(Tool::Request)).then(|| {
-            let key = concept.id.clone();
-            html! { <RequestChoice {key} lab={lab.clone()} send={send.clone()} /> }
-        });
-        let protocol = self.protocol();
+        let requests = (tool == Some(Tool::Request))
+            .then(|| html! { <RequestChoice key={lab.number()} lab={lab.clone()} /> });
+        let (opening, protocol) = (self.opening(), self.protocol());
+        let after_opening = html! {
+            <>
+                { view_task(&concept.live.task, send) }
+                // The address of a concept does not have the reader's changes.
+                if lab.can_undo() {
+                    <button type="button" class="to-playground"
+                        onclick={send.reform(|_| UserAction::ShowDialog(Some(Dialog::Share)))}>
+                        { words::plain("page-share") }
+                    </button>
+                }
+                { playground_button(send, protocol, "to-playground", "page-playground-go") }
+            </>
+        };
+        let first = move |skipped| {
+            let opening = opening(skipped);
+            html! { <><div class="opening-area">{ opening }</div>{ after_opening.clone() }</> }
+        };
         HtmlAroundRun {
             class: if concept.has_run() { "with-concept" } else { "with-concept without-run" },
             header: html! { <Header send={send.clone()} /> },
             above_run: self
                 .view_above(self.figure_at(FigurePlace::InsteadOfRun).unwrap_or_default()),
             over_run: requests.unwrap_or_default(),
-            below_run: self.view_below(html! {
-                <>
-                    <div class="opening-area">{ for opening }</div>
-                    { view_task(&concept.live.task, send) }
-                    // The address of a concept does not have the reader's changes.
-                    if lab.can_undo() {
-                        <button type="button" class="to-playground"
-                            onclick={send.reform(|_| UserAction::ShowDialog(Some(Dialog::Share)))}>
-                            { words::plain("page-share") }
-                        </button>
-                    }
-                    { playground_button(send, protocol, "to-playground", "page-playground-go") }
-                </>
-            }),
+            below_run: self.view_below(first.into()),
+        }
+    }
+
+    /// Draws the opening of the concept's run, if it has one.
+    fn opening(&self) -> impl Fn(Skipped) -> Html + use<> {
+        let (lab, send) = (self.props.lab.clone(), self.props.send.clone());
+        let (scenario, page) = (self.concept.live.scenario.as_str(), self.page.clone());
+        let figure = self.figure_at(FigurePlace::BeforeRun);
+        move |skipped| {
+            let Some(opening) = &page.opening else { return Html::default() };
+            html! {
+                <Opening key={lab.number()} {scenario} {skipped}
+                    moment={Time(opening.at_us)} caption={opening.caption.clone()}
+                    figure={figure.clone()} lab={lab.clone()}
+                    view_version={lab.view_version(0)} send={send.clone()} />
+            }
         }
     }
 
@@ -184,12 +195,12 @@ impl ConceptPage<'_> {
     }
 
     /// The text keeps its place in the document, so that what is unfolded stays so.
-    fn view_below(&self, first: Html) -> Html {
+    fn view_below(&self, first: Callback<Skipped, Html>) -> Html {
         html! {
             <>
-                <div>{ first }</div>
+                <div><Skipping view={first} /></div>
                 <ConceptText concept={self.concept} page={PtrEqPage(self.page.clone())}
-                    quotation={Quotation::at(self.props.place)}
+                    quotation={Quotation::at(self.props.place, self.props.lab)}
                     figure={self.figure_at(FigurePlace::InText)} send={self.props.send.clone()} />
             </>
         }
@@ -198,7 +209,7 @@ impl ConceptPage<'_> {
     /// A link to one of the two tabs. In a course both are the same item.
     fn link_to(&self, place: ConceptsPage, class: &'static str, icon: Html, label: &str) -> Html {
         let href = ["#", &place.fragment()].concat();
-        let current = (place == *self.props.place).then_some("true");
+        let current = (place.is_example() == self.props.place.is_example()).then_some("true");
         let onclick = course_place::open().map(|_| open_in_place(place, self.props.send));
         html! {
             <a {class} {href} aria-current={current} {onclick}>{ icon }{ words::plain(label) }</a>

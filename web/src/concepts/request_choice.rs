@@ -7,23 +7,26 @@ use faultline_explain::{RequestField, RequestForm, request_form};
 use faultline_kernel::NodeId;
 use faultline_session::Command;
 use std::cell::RefCell;
+use std::rc::Rc;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-thread_local! {
-    /// Sends the chosen request to a node, while one is chosen.
-    static SEND: RefCell<Option<Callback<NodeId>>> = const { RefCell::new(None) };
-}
+/// The request that the reader has filled in for a run, while the tool shows it.
+#[derive(Default)]
+struct ChosenForm(RefCell<Option<RequestForm>>);
 
-/// See [`super::send_request`].
-pub(super) fn send(node: NodeId) -> bool {
-    SEND.with_borrow(Clone::clone).map(|send| send.emit(node)).is_some()
+/// See [`super::chosen_request`].
+pub(super) fn chosen(lab: &LabHandle, node: NodeId) -> Option<UserAction> {
+    let form = lab.memory::<ChosenForm>().0.borrow().clone()?;
+    Some(match lab.read(|session| request_form::fill_in(session, node, &form)) {
+        Ok((input, _)) => UserAction::Do(Command::Intervene(input)),
+        Err(reason) => UserAction::Banner(Some(reason.to_string())),
+    })
 }
 
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {
     pub(super) lab: LabHandle,
-    pub(super) send: Callback<UserAction>,
 }
 
 /// The kinds of requests, and the fields of the chosen one.
@@ -31,6 +34,7 @@ pub(super) struct RequestChoice {
     forms: Vec<RequestForm>,
     /// Without one, the protocol makes up a request.
     chosen: Option<usize>,
+    filled_in: Rc<ChosenForm>,
 }
 
 pub(super) enum Msg {
@@ -43,22 +47,17 @@ impl Component for RequestChoice {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
-        Self { forms: ctx.props().lab.read(request_form::all), chosen: None }
+        let lab = &ctx.props().lab;
+        Self { forms: lab.read(request_form::all), chosen: None, filled_in: lab.memory() }
     }
 
-    fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+    fn update(&mut self, _: &Context<Self>, msg: Msg) -> bool {
         match (msg, self.chosen) {
             (Msg::Choose(chosen), _) => self.chosen = chosen,
             (Msg::Write(field, text), Some(form)) => self.forms[form].fields[field].text = text,
             (Msg::Write(..), None) => {}
         }
-        let (lab, send) = (ctx.props().lab.clone(), &ctx.props().send);
-        SEND.set(self.chosen.map(|form| self.forms[form].clone()).map(|form| {
-            send.reform(move |node| match lab.read(|it| request_form::fill_in(it, node, &form)) {
-                Ok((input, _)) => UserAction::Do(Command::Intervene(input)),
-                Err(reason) => UserAction::Banner(Some(reason.to_string())),
-            })
-        }));
+        self.filled_in.0.replace(self.chosen.map(|form| self.forms[form].clone()));
         true
     }
 
@@ -103,6 +102,6 @@ impl Component for RequestChoice {
     }
 
     fn destroy(&mut self, _: &Context<Self>) {
-        SEND.set(None);
+        self.filled_in.0.take();
     }
 }

@@ -3,9 +3,9 @@
 use super::fetch::scenario_link;
 use super::linked_text::paragraphs;
 use super::passage::{self, Marker, pair};
+use super::quotation::Quotation;
 use crate::actions::concepts_page::link;
 use crate::actions::course_place;
-use crate::actions::quotation::Quotation;
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::{Panel, UserAction};
 use crate::base::words;
@@ -61,14 +61,15 @@ fn use_depth(text: &Text, quotation: Option<Quotation>) -> UseStateHandle<usize>
         DEPTHS.iter().position(|(name, _)| depth.as_deref() == Some(*name)).unwrap_or_default()
     };
     let depth = use_state(saved);
-    let has_it = |it: &&str| quotation.is_some_and(|q| it.replace('*', "").contains(q.sentence));
+    let quoted = quotation.as_ref().map(|it| it.sentence);
+    let has_it = |it: &&str| quoted.is_some_and(|quoted| it.replace('*', "").contains(quoted));
     let (quoted_depth, shown) = (depths(text).iter().position(has_it), depth.setter());
-    use_effect_with(quotation, move |_| {
+    use_effect_with(quotation.clone(), move |_| {
         if let Some(depth) = quoted_depth {
             shown.set(depth);
         }
         // By then that depth is drawn, and the page has scrolled to its top.
-        let reveal = quotation.map(|_| Timeout::new(0, passage::reveal));
+        let reveal = quoted.map(|_| Timeout::new(0, passage::reveal));
         move || {
             drop(reveal);
             if let Some(quotation) = quotation {
@@ -82,8 +83,8 @@ fn use_depth(text: &Text, quotation: Option<Quotation>) -> UseStateHandle<usize>
 /// The folds, and the link to what comes next.
 #[component]
 pub(super) fn ConceptText(props: &Props) -> Html {
-    let depth = use_depth(&props.page.0.text, props.quotation);
-    let quoted = props.quotation.map(|it| it.sentence);
+    let depth = use_depth(&props.page.0.text, props.quotation.clone());
+    let quoted = props.quotation.as_ref().map(|it| it.sentence);
     let starts_for_child =
         use_memo((), |()| load_setting(StorageKey::Depth).as_deref() == Some(CHILD));
     let other = DEPTHS[*depth].0;

@@ -3,12 +3,6 @@
 use crate::browser::browser_storage::{StorageKey, load_setting, save_setting};
 use crate::glossary::map;
 use crate::state::progress::{Keeper, keeper};
-use std::cell::Cell;
-
-thread_local! {
-    /// Whether the page that is being loaded was asked for by a host, whose messages store nothing.
-    pub(crate) static IS_FOR_HOST: Cell<bool> = const { Cell::new(false) };
-}
 
 /// The ids of the concepts whose pages the reader has opened.
 pub(crate) fn visited() -> Vec<String> {
@@ -19,7 +13,7 @@ pub(crate) fn visited() -> Vec<String> {
 
 /// Remembers that the page of a concept was opened, unless a host keeps the progress.
 pub(crate) fn remember_visit(id: &str) {
-    if IS_FOR_HOST.get() || keeper() == Keeper::Host {
+    if keeper() == Keeper::Host {
         return;
     }
     let mut visited = visited();

@@ -17,7 +17,7 @@ use crate::base::words;
 use crate::browser::mount_page::add_styles;
 use crate::browser::run_chunks::load_protocol;
 use crate::browser::{engine, page_url};
-use crate::concepts::visits;
+use crate::concepts::{self, Fetched};
 use crate::glossary;
 use crate::opening::host_results;
 use crate::opening::scenario_loading::{LoadOutcome, LoadSwarmPage, load_and_read};
@@ -127,12 +127,11 @@ async fn open(
             _ => Source::ConceptsPage(ConceptsPage::Course),
         };
         let mut shown = ScenarioRequest { source, ..request.clone() };
-        visits::IS_FOR_HOST.set(is_by_host);
         let outcome = match tour_item::load(&screen, &mut shown).await {
             Some(outcome) => outcome,
+            None if is_by_host => load_for_host(&shown, load_swarm_page).await,
             None => load_and_read(&shown, load_swarm_page).await,
         };
-        visits::IS_FOR_HOST.set(false);
         // An item that does not open must not take the rest of its course with it.
         if let (Screen::Item(open, index), LoadOutcome::Scenario(read)) = (&screen, &outcome)
             && let Err(reason) = &**read
@@ -145,6 +144,16 @@ async fn open(
         }
         let course = Some(ReachedScreen { screen, notice, is_by_host }.into_place());
         return Ok((ScenarioRequest { course, ..shown }, outcome));
+    }
+}
+
+/// Loads an item that the host has asked for, which does not count as a visit to a concept.
+async fn load_for_host(item: &ScenarioRequest, load_swarm_page: LoadSwarmPage) -> LoadOutcome {
+    let Some(place) = item.place() else { return load_and_read(item, load_swarm_page).await };
+    match concepts::fetch(place.clone(), true).await {
+        Fetched::Place(link) => load_and_read(&ScenarioRequest::link(link), load_swarm_page).await,
+        Fetched::Unknown(reason) => LoadOutcome::Scenario(Box::new(Err(reason))),
+        Fetched::Unavailable => LoadOutcome::Unavailable,
     }
 }
 

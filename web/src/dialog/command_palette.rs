@@ -1,11 +1,10 @@
 //! The command palette: finds concepts, scenarios, nodes and commands by their words.
 
 use super::Modal;
-use crate::actions::concepts_page;
+use crate::actions::concepts_page::{self, ConceptsPage};
 use crate::actions::course_place::{COURSES_LINK, PRACTICE_LINK, offers_solver};
 use crate::actions::early_keys;
-use crate::actions::quotation::Quotation;
-use crate::actions::scenario_request::{ScenarioRequest, WRITE_LINK};
+use crate::actions::scenario_request::{ScenarioRequest, Source, WRITE_LINK};
 use crate::actions::user_actions::{Dialog, LowerView, Panel, Selection, Tool, UserAction};
 use crate::base::words::{self, TextArgument};
 use crate::browser::chunk::chunk;
@@ -79,10 +78,13 @@ impl PaletteEntry {
 
     /// Closes the dialog, and does what the entry stands for.
     fn choice(&self, query: &Query, send: &Callback<UserAction>) -> Callback<()> {
-        let quoted = self.concept.zip(self.excerpt(query));
-        let (send, action) = (send.clone(), self.action.clone());
+        let (send, mut action) = (send.clone(), self.action.clone());
+        if let UserAction::Request(request) = &mut action
+            && let Some((concept, sentence)) = self.concept.zip(self.excerpt(query))
+        {
+            request.source = Source::ConceptsPage(ConceptsPage::Passage { concept, sentence });
+        }
         Callback::from(move |()| {
-            Quotation::choose(quoted);
             send.emit(UserAction::ShowDialog(None));
             send.emit(action.clone());
         })

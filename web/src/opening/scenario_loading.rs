@@ -129,7 +129,7 @@ pub(crate) async fn load_and_read(
     let Source::ConceptsPage(place) = &request.source else {
         return load_source(&request.source, load_swarm_page).await;
     };
-    match concepts::fetch(place.clone()).await {
+    match concepts::fetch(place.clone(), false).await {
         Fetched::Place(link) => load_source(&Source::Link(link), load_swarm_page).await,
         Fetched::Unknown(reason) => LoadOutcome::Scenario(Box::new(Err(reason))),
         Fetched::Unavailable => LoadOutcome::Unavailable,

@@ -1,13 +1,12 @@
 //! Opens the scenario that the address asks for, with the view options of the address.
 
-use crate::actions::concepts_page::PREFERS_RUN;
 use crate::actions::course_place;
 use crate::actions::scenario_request::{OpeningStatus, Route, ScenarioRequest};
 use crate::actions::user_actions::UserAction;
 use crate::base::words::{self, join_sentences};
 use crate::browser::page_url::{self, ViewOptions};
 use crate::browser::theme::Theme;
-use crate::browser::{history, loader, mount_page};
+use crate::browser::{history, mount_page};
 use crate::opening::scenario_loading::{
     LOAD_CODE, LOAD_COURSE, LOAD_DIAGRAM, LOAD_SCRIPT, LOAD_TOUR, LoadOutcome, load_request,
     loading_sentence, unknown_part,
@@ -59,7 +58,6 @@ pub(crate) async fn open_initial_scenario() {
     LOAD_DIAGRAM.set(Some(own_diagram::load));
     LOAD_SCRIPT.set(Some(script_editor::load));
     LOAD_TOUR.set(Some(tour::load));
-    PREFERS_RUN.set(!loader::has_first_screen());
     let mut request = ScenarioRequest::address();
     let sentence = loading_sentence(&request);
     let when_slow = move || first_paint::show_sentence(&sentence);

@@ -77,13 +77,14 @@ impl HandlingProps {
     /// Sends actions that the screen has allowed.
     pub(super) fn carry_out(&self, actions: Vec<UserAction>) {
         for action in actions {
-            match action {
+            let chosen = match action {
                 // The page of a concept lets the reader choose what a request asks for.
                 UserAction::Do(Command::Intervene(Input::Request {
                     node, request: None, ..
-                })) if concepts::send_request(node) => {}
-                action => self.send_unfiltered.emit(action),
-            }
+                })) => concepts::chosen_request(&self.stage.lab, node),
+                _ => None,
+            };
+            self.send_unfiltered.emit(chosen.unwrap_or(action));
         }
     }
 }
