@@ -39,7 +39,7 @@ fn main() {
         ("search", &search[..]),
         ("courses", &courses[..]),
         ("code", &code[..]),
-        ("swarm", &[here.join("src/pages/swarm/swarm.ftl")][..]),
+        ("swarm", &[here.join("src/swarm/swarm.ftl")][..]),
         ("figure", &[here.join("src/figure/figure.ftl")][..]),
         ("ask", &[here.join("src/ask/ask.ftl")][..]),
         ("compare", &[here.join("src/compare/compare.ftl")][..]),

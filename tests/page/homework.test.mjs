@@ -10,7 +10,7 @@ import {
   OWN_STORY, answerProblem, bar, button, courseFragment, download, drop, heading, link, visit,
 } from "./course-user.mjs";
 import { servePage } from "./harness.mjs";
-import { PageUser } from "./page-object.mjs";
+import { PageUser, openRecent } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
@@ -186,9 +186,9 @@ test("after a reload, the way back to a graded story leads into its course", asy
   const user = await beforeQuestion(t);
   await user.actOnNode("n2", "Crash");
   await link(bar(user.page), "Week 6").click();
-  await user.button("Back to your run").waitFor();
+  await user.page.locator(".with-course").waitFor();
   await user.page.reload();
-  await user.press("Back to your run");
+  await openRecent(user.page);
   await user.node("n2").waitFor();
   assert.match(user.page.url(), /#k1=/);
 });

@@ -6,8 +6,8 @@ const MENUS = new Map(Object.entries({
   [CLOCK]: ["Go to the start", "Previous milestone", "Next milestone", "Go to the latest moment"],
   Create: ["Write this down", "Write a script", "Your own code", "Your own diagram",
     "Your own course"],
-  Menu: ["Help", "Present", "Courses", "Stories", "Playground", "All systems", "Map", "Practise",
-    "Create", "Ask"],
+  Menu: ["Help", "Present", "Courses", "Tour", "Stories", "Playground", "All systems", "Map",
+    "Practise", "Create", "Ask"],
 }).flatMap(([menu, names]) => names.map((name) => [name, menu])));
 
 /** Whether the control with this name may be in a menu. */
@@ -25,6 +25,14 @@ export async function press(scope, name) {
   if (menu === CLOCK) return inClockMenu(scope, () => control.click());
   await press(scope, menu);
   return scope.getByRole("dialog").getByRole("button", named).click();
+}
+
+/** Returns to the latest of *Recent runs* that has this name. */
+export async function openRecent(page, name = /./) {
+  await press(page, "Menu");
+  const list = page.locator(".recent-runs");
+  await list.getByText("Recent runs").click();
+  await list.getByRole("button", { name }).first().click();
 }
 
 /** A list such as *Speed*, also while the clock's menu is closed. */

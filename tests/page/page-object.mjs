@@ -5,7 +5,7 @@ import { openMonitoredPage } from "./harness.mjs";
 import { isInMenu, press } from "./menus.mjs";
 import { waitForRedraw, waitUntilStill } from "./timing.mjs";
 
-export { choose, clockList, press } from "./menus.mjs";
+export { choose, clockList, openRecent, press } from "./menus.mjs";
 import { saveFile } from "./sharing.mjs";
 
 /** Options with which the column has only *Details*, and neither a story nor a playground. */

@@ -304,7 +304,7 @@ slowTest("the buttons of a playground fit into the toolbar", async (t) => {
 test("on a phone the playground is beside the stories, and every sheet closes", async (t) => {
   const { user, page } = await open(t, { viewport: { width: 390, height: 844 }, hasTouch: true });
   assert.deepEqual(await page.locator(".column-tabs button:visible").allInnerTexts(),
-    ["Stories", "Playground", "Ask"]);
+    ["Tour", "Stories", "Playground", "Ask"]);
   const scene = await page.locator(".scene").boundingBox();
   const drawer = page.locator(".playground-drawer");
   await user.press("More");
@@ -335,8 +335,6 @@ slowTest("no button of any playground shifts the graph", async (t) => {
     await page.evaluate((to) => void (location.hash = to), scenarioFragment("playground", id));
     await page.waitForFunction((before) => document.title !== before, title);
     await page.locator(".playground-buttons button").last().click();
-    // The way back to the previous playground takes a row of the window.
-    if (await page.locator(".way-back").count()) await user.press("Hide this bar");
     assert.deepEqual(await sizes(), usual, id);
   }
   assert.deepEqual(user.pageErrors, []);

@@ -45,7 +45,7 @@ test("a link opens as a story, and an action can be taken out of it", async (t) 
   assert.match(await gist.innerText(), /n1 crashes\. n\d wins the election for term 2\./);
   await assertPictureHasRoom(page);
   assert.deepEqual(await axeViolations(page), []);
-  await page.waitForFunction(() => history.state < 0);
+  await page.waitForFunction(() => /received/.test(history.state));
   await page.reload();
   await button("What happened").tap();
   assert.doesNotMatch(await page.locator(".playground-drawer").innerText(), /You |\d done/);
@@ -60,16 +60,20 @@ test("a link opens as a story, and an action can be taken out of it", async (t) 
   await assertPictureHasRoom(page);
   assert.deepEqual(pageErrors, []);
 
-  // It is someone else's even where it replaces the reader's own actions, until the reader acts.
+  // It is someone else's even where it replaces the reader's own actions, and stays so beside them.
   const other = await visit(t, site, site, { reducedMotion: "reduce" });
   await other.page.locator(".page:not(.shell, .prerendered) .node-button[data-node=n2]").click();
   await other.button(/^n2, .*crashed/).waitFor();
   await other.page.evaluate((hash) => { location.hash = hash; }, new URL(link).hash);
   await other.gist.waitFor();
-  await other.page.waitForFunction(() => history.state < 0);
+  await other.page.waitForFunction(() => /received/.test(history.state));
   await other.page.locator(".node-button[data-node=n3]").click();
   await other.page.locator(".actions-row").getByRole("button", { name: "Crash" }).click();
-  await other.page.waitForFunction(() => history.state >= 0);
+  await other.page.waitForFunction(() => /received \d/.test(history.state));
+  await other.page.reload();
+  const journal = other.page.locator(".journal");
+  await journal.getByText("You crashed n3.").waitFor();
+  assert.match(await journal.innerText(), /n1 crashes\./);
 });
 
 test("a run stays one's own if its address is written while a reload is under way", async (t) => {

@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { inflateRawSync } from "node:zlib";
 import { button, visit } from "./course-user.mjs";
 import { servePage } from "./harness.mjs";
-import { PageUser } from "./page-object.mjs";
+import { PageUser, openRecent } from "./page-object.mjs";
 import { editorOf } from "./script-author.mjs";
 import { browser } from "./shared-browser.mjs";
 import { controlClock, routeFromNow } from "./timing.mjs";
@@ -49,10 +49,9 @@ async function writeTwoDown(t) {
 test("after a reload, each script that was left opens with its own text", async (t) => {
   const { user, page, line } = await writeTwoDown(t);
   await page.reload();
-  await page.getByText("Earlier", { exact: true }).click();
-  await user.press(/^Raft · Your script/);
+  await openRecent(page, /^Raft · Your script/);
   await line("from raft/").waitFor();
-  await user.press("Back to your script");
+  await openRecent(page, /^Paxos · Your script/);
   await line("from paxos/").waitFor();
   assert.deepEqual(user.pageErrors, []);
 });
@@ -90,7 +89,7 @@ test("without the writer of links a warning comes first, and with it the run sta
   await page.waitForFunction(() => sessionStorage["faultline-left-runs"].includes("s1="));
   assert.equal(await asks(page), false);
   await page.reload();
-  await button(page, "Back to your run").click();
+  await openRecent(page);
   await crashed(page, "n3").waitFor();
 });
 
@@ -104,7 +103,7 @@ test("the offer to reload for another scenario leaves a way back to the run", as
   await page.unroute(/\/paxos-/);
   await user.press("Reload");
   await user.heading(/Two phases/).waitFor();
-  await user.press("Back to your run");
+  await openRecent(page);
   await crashed(page, "n2").waitFor();
 });
 
@@ -133,7 +132,7 @@ test("a run with a long link outlasts a reload, also after it was left", async (
   await openMap(page);
   assert.equal(await asks(page), false);
   await page.reload();
-  await user.press("Back to your run");
+  await openRecent(page);
   await crashed(page, "n3").waitFor();
 });
 
@@ -150,8 +149,9 @@ test("the browser asks before it loses a changed run that no link can hold", asy
   await follow(page, "p=echo");
   await user.heading(/Echo/).waitFor();
   assert.equal(await asks(page), true);
-  await user.press("Hide this bar");
-  assert.equal(await asks(page), false);
+  await openRecent(page, /Long/);
+  await crashed(page, "n2").waitFor();
+  assert.equal(await asks(page), true);
 });
 
 /** For `prepare`: notes the time of each write to the history, and refuses it on request. */

@@ -3,8 +3,8 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { axeViolations, servePage, slowTest } from "./harness.mjs";
-import { PageUser, openStory } from "./page-object.mjs";
+import { axeViolations, openMonitoredPage, servePage, slowTest } from "./harness.mjs";
+import { PageUser, openRecent, openStory } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
 import { holdChunk } from "./timing.mjs";
 
@@ -86,7 +86,8 @@ for (const kind of ["tour", "story", "script"]) {
   test(`the tabs keep the run and the moment of a ${kind}`, async (t) => {
     const user = await SCREENS[kind](t);
     const before = await shown(user);
-    const seconds = await askedMoment(user, "Stories");
+    const tab = kind === "tour" ? "Tour" : "Stories";
+    const seconds = await askedMoment(user, tab);
     assert.deepEqual(await shown(user), before);
     await openTab(user, "Ask");
     await openTab(user, "Playground");
@@ -98,14 +99,14 @@ for (const kind of ["tour", "story", "script"]) {
     await crash(user, "n2");
     const changed = await shown(user);
     assert.equal(await askedMoment(user, "Playground"), seconds);
-    await openTab(user, "Stories");
+    await openTab(user, tab);
     assert.deepEqual(await shown(user), before);
     await openTab(user, "Playground");
     assert.deepEqual(await shown(user), changed);
     await user.press("Fresh playground");
-    await user.button("Back to your run").waitFor();
-    assert.equal(await user.page.locator(".run-origin, .not-counted").count(), 0);
-    await openTab(user, "Stories");
+    await user.page.locator(".run-origin").waitFor({ state: "detached" });
+    assert.equal(await user.page.locator(".not-counted").count(), 0);
+    await openTab(user, tab);
     assert.deepEqual(await shown(user), before);
     await user.press("Stories");
     await user.page.getByRole("dialog").getByText("Three data centres").first().waitFor();
@@ -119,12 +120,13 @@ for (const [kind, start] of Object.entries(SCREENS)) {
     const user = await start(t);
     if (kind !== "script") await crash(user, "n2");
     if (kind === "story") await user.button("You crashed n2.").waitFor();
-    const [before, tab] = [await shown(user), kind === "playground" ? "Playground" : "Stories"];
+    const before = await shown(user);
+    const tab = { playground: "Playground", tour: "Tour" }[kind] ?? "Stories";
     const seconds = await askedMoment(user, tab);
     for (const { to, go } of DEPARTURES.filter((it) => it.to !== `.with-${kind}`)) {
       await go(user);
       await user.page.locator(to).waitFor({ state: "attached" });
-      await user.press(/^Back to your (run|script)$/);
+      await openRecent(user.page, /^Raft/);
       await user.page.locator(to).waitFor({ state: "detached" });
       assert.deepEqual(await shown(user), before, to);
     }
@@ -139,19 +141,76 @@ test("the browser's Back keeps Undo, and a reload keeps the way back", async (t)
   await openTab(user, "Playground");
   const before = await shown(user);
   await user.press("Map");
-  await user.button("Back to your run").waitFor();
+  await user.page.locator(".with-map").waitFor();
+  await user.press("Menu");
+  await user.page.getByText("Recent runs").click();
   assert.deepEqual(await axeViolations(user.page), []);
   await user.page.goBack();
-  await user.button("Back to your run").waitFor({ state: "detached" });
+  await user.page.locator(".with-map").waitFor({ state: "detached" });
   assert.deepEqual(await shown(user), before);
   assert.ok(await user.button("Undo").isEnabled());
   await user.press("Fresh playground");
-  await user.button("Back to your run").waitFor();
-  assert.equal((await user.page.locator(".header-bar").boundingBox()).y, 0, "the header stays");
+  await user.page.locator(".run-origin").waitFor({ state: "detached" });
   await user.reload();
-  await user.press("Back to your run");
+  await openRecent(user.page);
   await user.button("You crashed n2.").waitFor();
   assert.deepEqual([await shown(user), user.pageErrors], [before, []]);
+});
+
+test("a protocol's name resumes its last visit as it was left, also after a reload", async (t) => {
+  const user = await SCREENS.story(t);
+  const { page } = user;
+  const openProtocol = (name) => page.getByRole("banner").getByRole("link", { name }).click();
+  await user.press("Details");
+  const before = await shown(user);
+  await follow(user, "p=paxos&scene=playground");
+  await user.heading(/Paxos/).waitFor();
+  assert.equal(await page.locator(".column-panel").count(), 0, "Details stays in its visit");
+  await openProtocol("Raft");
+  await page.getByRole("region", { name: "Details" }).waitFor();
+  assert.deepEqual(await shown(user), before);
+  await user.reload();
+  await openProtocol("Paxos");
+  await page.locator(".playground").waitFor();
+  await openProtocol("Gossip");
+  await page.locator(".tour").waitFor();
+  assert.deepEqual(user.pageErrors, []);
+});
+
+test("Back restores a text's position and folds, and the step of a trace", async (t) => {
+  const user = await SCREENS.playground(t);
+  const { page } = user;
+  await user.dropFile(await readFile(new URL("../../examples/order.log", import.meta.url), "utf8"));
+  await page.locator(".playground").waitFor({ state: "detached" });
+  await user.press("One step forward");
+  const trace = await shown(user);
+  await follow(user, "c=quorum");
+  const fold = page.locator("details.fold").last();
+  await fold.locator("> summary").click();
+  const position = () => page.locator(".place, .place > .column")
+    .evaluateAll((parts) => parts.map((part) => part.scrollTop));
+  const scrolled = await position();
+  assert.ok(scrolled.some((top) => top > 0), String(scrolled));
+  await follow(user, "p=raft&scene=first-leader");
+  await page.locator(".with-concept").waitFor({ state: "detached" });
+  await page.goBack();
+  await fold.and(page.locator("[open]")).waitFor();
+  assert.deepEqual(await position(), scrolled);
+  await page.goBack();
+  await page.locator(".with-concept").waitFor({ state: "detached" });
+  assert.deepEqual([await shown(user), user.pageErrors], [trace, []]);
+});
+
+test("a crash on the first screen can be undone in the playground", async (t) => {
+  const site = await servePage(t);
+  const { page } = await openMonitoredPage(t, browser, [site], { reducedMotion: "reduce" });
+  await page.goto(site);
+  await page.locator(".page:not(.shell, .prerendered) .node-button[data-node=n2]").click();
+  await page.getByRole("button", { name: /^n2, .*crashed/ }).waitFor();
+  await page.getByRole("link", { name: "Open the playground" }).click();
+  await page.locator(".journal").getByText("You crashed n2.").waitFor();
+  await page.getByRole("button", { name: "Undo", exact: true }).click();
+  await page.getByRole("button", { name: /^n2, .*crashed/ }).waitFor({ state: "detached" });
 });
 
 slowTest("the tabs and their column stay while the playground is loading", async (t) => {
@@ -170,7 +229,7 @@ slowTest("a tour that has not begun leads to the fresh playground", async (t) =>
   const user = await open(t, "tour=raft");
   await openTab(user, "Playground");
   await user.page.waitForURL(/scene=sandbox/);
-  await openTab(user, "Stories");
+  await openTab(user, "Tour");
   await follow(user, "tour=raft&chapter=3");
   await user.page.locator(".tour-chapters [aria-current]", { hasText: "3" }).waitFor();
   await openTab(user, "Playground");

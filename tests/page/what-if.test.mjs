@@ -105,7 +105,7 @@ test("a reload keeps a what-if in its tour, and Ask does not take the opening to
   const first = await card.innerText();
   await button("Ask").click();
   await page.locator(".ask").getByText(/an example/i).first().waitFor();
-  await button("Stories").click();
+  await button("Tour").click();
   assert.equal(await card.innerText(), first);
   await page.goto(page.url().replace(/#.*/, "#tour=raft&chapter=3"));
   for (const isReloaded of [false, true]) {

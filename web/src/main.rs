@@ -6,6 +6,7 @@ mod base;
 mod browser;
 mod language;
 mod actions;
+mod chrome;
 mod diagram;
 mod state;
 mod widgets;
@@ -30,7 +31,8 @@ mod own_diagram;
 mod script_editor;
 mod tour;
 mod course;
-mod pages;
+mod swarm;
+mod workspace;
 
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -58,5 +60,5 @@ fn main() {
     browser::decimal_comma::keep_in_number_fields();
     browser::swipes::guard_sliders();
     actions::focus_keeper::start();
-    spawn_local(pages::open_from_address::open_initial_scenario());
+    spawn_local(workspace::start::open_initial_scenario());
 }

@@ -25,7 +25,7 @@ pub(crate) struct Allowed {
 }
 
 /// How closely the reader can look at a node or a message.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Debug)]
 pub(crate) enum Inspection {
     /// The screen has only its picture.
     Nothing,

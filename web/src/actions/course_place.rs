@@ -1,8 +1,6 @@
 //! Where in a course the page is. `course/` says what that means; the rest of the page only keeps
 //! its address, and leads on to what follows it.
 
-use super::user_actions::{Dialog, UserAction};
-use crate::browser::page_url::ViewOptions;
 use faultline_session::QuestionView;
 use js_sys::Array;
 use std::any::Any;
@@ -87,27 +85,4 @@ pub(crate) fn is_graded() -> bool {
 /// See [`CoursePlace::graded_remark`]. It also applies after a link out of the homework.
 pub(crate) fn graded_remark() -> Option<fn(&QuestionView) -> String> {
     open().or_else(|| LAST.with_borrow(Clone::clone))?.graded_remark
-}
-
-/// Whether the page leads to the tab *Ask*, which could answer a question of graded homework.
-pub(crate) fn offers_solver() -> bool {
-    !is_graded()
-}
-
-/// Whether a run may be shown as a script. In graded homework that would give answers away.
-pub(crate) fn offers_writing(options: &ViewOptions) -> bool {
-    options.has_tools() && !is_graded()
-}
-
-/// Whether an action would give away an answer of graded homework.
-pub(crate) fn withholds(action: &UserAction, waits_for_answer: bool) -> bool {
-    match action {
-        // These offer handouts with answers, films of the whole story, and ready solutions.
-        UserAction::ShowDialog(Some(Dialog::Share)) => is_graded(),
-        UserAction::WriteDown => is_graded(),
-        UserAction::Ask(Some(_)) => !offers_solver(),
-        // These leave an open question to the run.
-        UserAction::TurnPage(true) | UserAction::TurnStory(true) => waits_for_answer && is_graded(),
-        _ => false,
-    }
 }

@@ -24,8 +24,8 @@ pub(crate) struct ScenarioRequest {
     pub(crate) warning: Option<String>,
     /// The text with which the editor of scripts opens. Loading finds it, unless it is given.
     pub(crate) script: Option<Rc<str>>,
-    /// The links of the runs to which *Undo* leads back from it, the latest last.
-    pub(crate) undo_links: Vec<String>,
+    /// Whether its run waits for a presenter, although it would play by itself.
+    pub(crate) waits: bool,
     /// Its place in a course. That is known once it is loaded: see `opening/scenario_loading.rs`.
     pub(crate) course: Option<Rc<CoursePlace>>,
     /// Its place in a tour. Loading finds it, unless it is given.
@@ -41,8 +41,10 @@ pub(crate) enum Route {
     Address,
     /// By the tab *Playground*, which takes the run along.
     Along,
-    /// Back to the run with this number in `pages/left_runs.rs`.
+    /// Back to the visit with this number.
     Back(u32),
+    /// By a setting that turns a graph into a swarm, or a swarm into another run. *Undo* leads back.
+    Replay,
     /// For a short visit, with the label of the button that leads back and a text beside it.
     Detour(Rc<[String; 2]>),
 }
@@ -76,18 +78,9 @@ pub(crate) enum OpeningStatus {
 
 impl ScenarioRequest {
     fn of(source: Source) -> Self {
-        let (undo_links, script, course, tour) = (Vec::new(), None, None, None);
+        let (waits, script, course, tour) = (false, None, None, None);
         let (adds_to_history, warning) = (true, None);
-        Self {
-            source,
-            route: Route::Away,
-            adds_to_history,
-            warning,
-            script,
-            undo_links,
-            course,
-            tour,
-        }
+        Self { source, route: Route::Away, adds_to_history, warning, script, waits, course, tour }
     }
 
     /// The editor of scripts, with this text or else with the user's own.
@@ -110,6 +103,11 @@ impl ScenarioRequest {
         let place = link::clean(&fragment).ok().and_then(|it| ConceptsPage::in_fragment(&it));
         let source = place.map_or(Source::Link(fragment), Source::ConceptsPage);
         Self::of(source)
+    }
+
+    /// The visit with this number, by one of its links.
+    pub(crate) fn back(number: u32, link: &str) -> Self {
+        Self { route: Route::Back(number), ..Self::link(link.to_owned()) }
     }
 
     /// A run that the page has made; only for chunks. A page that is only for watching opens no
@@ -155,11 +153,6 @@ impl ScenarioRequest {
     /// Whether it comes from a file.
     pub(crate) fn is_file(&self) -> bool {
         matches!(self.source, Source::File(_))
-    }
-
-    /// Whether a control of the playground has asked for it, so that the settings stay open.
-    pub(crate) fn continues_playground(&self) -> bool {
-        !self.undo_links.is_empty()
     }
 }
 

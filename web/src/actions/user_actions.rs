@@ -1,8 +1,8 @@
 //! Everything that the user can ask of the page with buttons, keys and gestures.
 
+use crate::actions::course_place::CoursePlace;
 use crate::actions::scenario_request::{OpeningStatus, ScenarioRequest};
 use crate::actions::setting_change::SettingChange;
-use crate::browser::page_url::{ShownControls, ViewOptions};
 use crate::browser::theme::Theme;
 use faultline_analysis::compare;
 use faultline_explain::settings::Setting;
@@ -69,6 +69,14 @@ pub(crate) enum UserAction {
     ShowPanel(Option<Panel>),
     /// Asks for another scenario, whose protocol may have to be loaded.
     Request(ScenarioRequest),
+    /// Resumes the last visit to a protocol.
+    OpenProtocol(&'static str),
+    /// Goes to *Tour*: back to the step that was left, or else to the tour of the protocol.
+    OpenTour,
+    /// Gives the open page about courses another address.
+    MoveInCourse(Rc<CoursePlace>),
+    /// Adds the line to a script that chooses this view.
+    WriteView(&'static str),
     /// Goes to the tab *Playground*, with the run that is shown.
     OpenPlayground,
     /// Goes to the tab *Stories*: back to the step that was left, or else to the library.
@@ -195,16 +203,6 @@ impl UserAction {
     pub(crate) fn opens_settings(&self) -> bool {
         matches!(self, Self::ShowPanel(Some(Panel::Settings)))
     }
-
-    /// Whether the view options allow the action, whether it comes from a button, a key or a
-    /// gesture.
-    pub(crate) fn is_allowed(&self, view_options: &ViewOptions) -> bool {
-        let all_controls = view_options.controls == ShownControls::Full;
-        let opens_palette = matches!(self, Self::ShowDialog(Some(Dialog::CommandPalette)));
-        let may_intervene = all_controls && view_options.editable;
-        let edits = self.intervenes() || matches!(self, Self::WriteDown);
-        (all_controls || !opens_palette) && (may_intervene || !edits)
-    }
 }
 
 /// What is selected in the diagram.
@@ -318,37 +316,4 @@ pub(crate) enum Panel {
     Details,
     /// What the run is like: the protocol, the network and the clients.
     Settings,
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_page_that_is_only_for_watching_allows_no_change_of_the_run() {
-        let changes = [
-            UserAction::Do(Command::Intervene(Input::Heal)),
-            UserAction::Do(Command::Undo),
-            UserAction::Do(Command::Redo),
-            UserAction::DoAll(vec![Input::Heal]),
-            UserAction::WriteDown,
-            UserAction::PickTool(Some(Tool::Crash)),
-            UserAction::ShowDialog(Some(Dialog::Partition)),
-            UserAction::ShowPanel(Some(Panel::Settings)),
-            UserAction::Request(ScenarioRequest::file(String::new())),
-        ];
-        let harmless = [
-            UserAction::Do(Command::StepBack),
-            UserAction::PlayOrPause,
-            UserAction::ShowDialog(Some(Dialog::Share)),
-        ];
-        for query in ["", "edit=0", "controls=play", "controls=none"] {
-            let view_options = ViewOptions::parse(query, false);
-            let allowed = |action: &UserAction| action.is_allowed(&view_options);
-            assert!(changes.iter().all(|action| allowed(action) == query.is_empty()), "{query}");
-            assert!(harmless.iter().all(allowed), "{query}");
-            let palette = UserAction::ShowDialog(Some(Dialog::CommandPalette));
-            assert_eq!(allowed(&palette), !query.starts_with("controls"));
-        }
-    }
 }

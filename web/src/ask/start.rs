@@ -1,7 +1,6 @@
 //! The warning about a run whose start cannot occur. It is a chunk of its own, because a story
 //! with prepared disks needs nothing else of the tab.
 
-use crate::actions::course_place::offers_solver;
 use crate::actions::user_actions::UserAction;
 use crate::browser::chunk::chunk;
 use crate::browser::run_chunks::load_protocol;
@@ -33,7 +32,7 @@ chunk!(start_check, crate::ask::start::WARN, crate::ask::start::Warn);
 
 /// The warning for this moment of the run. The page is redrawn when the chunk has been loaded.
 pub(crate) fn notice(lab: &LabHandle, epoch: u32, send: &Callback<UserAction>) -> Option<String> {
-    if !lab.read(has_own_start) || !offers_solver() {
+    if !lab.read(has_own_start) {
         return None;
     }
     let protocol = lab.read(|session| session.timeline().protocol());

@@ -67,11 +67,11 @@ impl AddressBar {
 
     /// Replaces the fragment by that of the current run, if there is one. Returns a warning for the
     /// user when the run has just become too long for an address.
-    pub(crate) fn update(&mut self, fragment: Option<&str>) -> Option<String> {
+    pub(crate) fn update(&mut self, fragment: Option<String>, origin: &str) -> Option<String> {
         self.timer = None;
         let fragment = fragment.filter(|_| !self.embedded && !self.changed_by_user())?;
         let fitted = self.run_fits;
-        self.run_fits = page_url::replace_fragment(fragment);
+        self.run_fits = page_url::replace_fragment(&fragment, origin);
         self.known_fragment = page_url::fragment();
         (fitted && !self.run_fits).then(|| words::plain("page-address-full"))
     }
@@ -83,11 +83,18 @@ impl AddressBar {
 
     /// Adds a history entry for a scenario that was just opened, so that the browser's back button
     /// returns to the one before.
-    pub(crate) fn push(&mut self, fragment: &str) {
+    pub(crate) fn push(&mut self, fragment: &str, origin: &str) {
         self.run_fits = true;
         if !self.embedded {
-            page_url::push_fragment(fragment);
+            page_url::push_fragment(fragment, origin);
             self.known_fragment = page_url::fragment();
+        }
+    }
+
+    /// Makes the current entry that of the visit which it has opened, without changing its address.
+    pub(crate) fn claim(&self, origin: &str) {
+        if !self.embedded {
+            page_url::replace_fragment(&page_url::fragment(), origin);
         }
     }
 

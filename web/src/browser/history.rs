@@ -4,12 +4,12 @@
 //! browser refuses, waits for its turn, and later ones take its place. Meanwhile the page already
 //! reads the fragment that waits, and the tab's storage has it for a reload.
 
-use crate::browser::browser_storage::{Storage, tab_storage};
-use crate::browser::{clock, loader, page_url};
+use crate::browser::browser_storage::unshared_tab_storage as storage;
+use crate::browser::{clock, loader};
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use js_sys::Reflect;
-use std::cell::{Cell, RefCell};
+use std::cell::RefCell;
 use wasm_bindgen::JsValue;
 use web_sys::{History, Url};
 
@@ -21,12 +21,11 @@ const BURST_MAX: u32 = 40;
 const REFUSALS_MAX: u32 = 60;
 /// The tab's storage has the fragment that is shown and, on a second line, the one that waits.
 const WAITING_KEY: &str = "faultline-waiting-address";
-/// The tab's storage has the number that the entry had when the page was left.
+/// The tab's storage has the state that the entry had when the page was left.
 const NUMBER_KEY: &str = "faultline-entry";
 
 thread_local! {
     static WRITER: RefCell<Writer> = RefCell::default();
-    static IS_RECEIVED: Cell<bool> = const { Cell::new(false) };
 }
 
 /// What a write does to the history.
@@ -47,6 +46,8 @@ struct Writer {
     refusals: u32,
     has_timer: bool,
     written_entry: Option<u32>,
+    /// Whose run the latest write has.
+    origin: String,
 }
 
 /// The fragment, without `#`, as it is once no write waits any more.
@@ -54,15 +55,17 @@ pub(super) fn fragment() -> String {
     WRITER.with_borrow_mut(Writer::fragment)
 }
 
-/// Writes a fragment as soon as that is allowed.
-pub(super) fn write(kind: Write, fragment: &str) {
+/// Writes a fragment as soon as that is allowed. `origin` says whose run it names.
+pub(super) fn write(kind: Write, fragment: &str, origin: &str) {
     // The browser escapes some characters, and the page must read the same before and after.
     let escaped = Url::new(&["a:/#", fragment].concat()).map(|url| url.hash());
     let fragment = escaped.as_deref().map_or(fragment, |hash| hash.trim_start_matches('#'));
     WRITER.with_borrow_mut(|writer| {
         let is_same = writer.fragment() == fragment;
-        if kind == Write::Replace && is_same && entry().is_some() {
-            writer.written_entry = entry();
+        origin.clone_into(&mut writer.origin);
+        let known = entry().filter(|entry| entry.1 == origin);
+        if kind == Write::Replace && is_same && known.is_some() {
+            writer.written_entry = known.map(|entry| entry.0);
         } else {
             enqueue(&mut writer.waiting, kind, fragment);
             writer.flush();
@@ -78,24 +81,24 @@ pub(crate) fn resume() {
     if let Some((shown, waiting)) = stored.as_deref().and_then(|text| text.split_once('\n'))
         && shown == fragment()
     {
-        write(Write::Replace, waiting);
+        write(Write::Replace, waiting, &entry().map(|entry| entry.1).unwrap_or_default());
     }
 }
 
-/// Chromium forgets the number of an entry that is written while a reload is under way, and the
+/// Chromium forgets the state of an entry that is written while a reload is under way, and the
 /// reader's own run would then count as someone else's.
 fn keep_number() -> Option<()> {
     let storage = storage()?;
     let kept = storage.get_item(NUMBER_KEY).ok()?;
     EventListener::new(&gloo::utils::window(), "pagehide", move |_| {
-        let _ = storage.set_item(NUMBER_KEY, &state().map_or(0, |it| it as i32).to_string());
+        let _ = storage.set_item(NUMBER_KEY, &state().unwrap_or_default());
     })
     .forget();
-    let number: i32 = kept?.parse().ok()?;
+    let kept = kept.filter(|state| !state.is_empty())?;
     let navigation = Reflect::get(web_sys::window()?.performance()?.as_ref(), &"navigation".into());
     let is_reload = Reflect::get(&navigation.ok()?, &"type".into()).ok()? == 1;
-    if is_reload && number != 0 && state().is_none() {
-        history()?.replace_state(&number.into(), "").ok()?;
+    if is_reload && state().is_none() {
+        history()?.replace_state(&kept.into(), "").ok()?;
     }
     Some(())
 }
@@ -106,17 +109,12 @@ pub(super) fn cancel() {
     store(None);
 }
 
-/// The number of the current entry, which tells it from others with the same fragment. An entry
-/// gets one when it is first written.
-pub(crate) fn entry() -> Option<u32> {
-    Some(state()?.abs() as u32)
-}
-
-/// Whether the current entry has a link from elsewhere: the page has not written it yet, or has
-/// noted by a negative number that it is someone else's run.
-pub(crate) fn is_from_elsewhere() -> bool {
-    let state = history().and_then(|history| history.state().ok()).unwrap_or(JsValue::NULL);
-    state.is_null() || state.as_f64().is_some_and(|number| number < 0.0)
+/// The number of the current entry, which tells it from others with the same fragment, and the
+/// origin of its run. An entry gets both when it is first written.
+pub(crate) fn entry() -> Option<(u32, String)> {
+    let state = state()?;
+    let (number, origin) = state.split_once(' ').unwrap_or((&state, ""));
+    Some((number.parse().ok()?, origin.to_owned()))
 }
 
 /// Opens the same run again with another query, in an entry that is still known as the page's own.
@@ -126,13 +124,10 @@ pub(crate) fn reload_with_query(query: &str) -> Result<(), JsValue> {
     gloo::utils::window().location().reload()
 }
 
-/// Says whether the run that the next writes replace the current entry with is someone else's.
-pub(crate) fn note_received(is_received: bool) {
-    IS_RECEIVED.set(is_received);
-}
-
-fn state() -> Option<f64> {
-    history()?.state().ok()?.as_f64()
+/// The state of the current entry. Up to version 0.8 it was only the number, for the reader's runs.
+fn state() -> Option<String> {
+    let state = history()?.state().ok()?;
+    state.as_string().or_else(|| Some((state.as_f64()? as i32).to_string()))
 }
 
 /// The number of the entry that was written last. The reader may have moved to another since.
@@ -155,12 +150,13 @@ impl Writer {
         while let Some((kind, fragment)) = self.waiting.first()
             && self.budget.take(clock::now_ms())
         {
-            if write_now(*kind, fragment).is_none() {
+            if write_now(*kind, fragment, &self.origin).is_none() {
                 self.refusals += 1;
                 break;
             }
             self.waiting.remove(0);
-            (self.shown, self.written_entry, self.refusals) = (shown_fragment(), entry(), 0);
+            (self.shown, self.written_entry, self.refusals) =
+                (shown_fragment(), entry().map(|entry| entry.0), 0);
         }
         store(self.waiting.last().map(|(_, fragment)| [&self.shown, "\n", fragment].concat()));
         if !self.waiting.is_empty() && !self.has_timer && self.refusals < REFUSALS_MAX {
@@ -187,15 +183,16 @@ fn enqueue(waiting: &mut Vec<(Write, String)>, kind: Write, fragment: &str) {
 }
 
 /// `None` if the browser refuses.
-fn write_now(kind: Write, fragment: &str) -> Option<()> {
+fn write_now(kind: Write, fragment: &str, origin: &str) -> Option<()> {
     let (history, url) = (history()?, ["#", fragment].concat());
-    let known = entry().filter(|_| kind == Write::Replace);
-    let number = f64::from(known.unwrap_or_else(|| (js_sys::Math::random() * 1e9) as u32));
-    let number =
-        JsValue::from(if IS_RECEIVED.get() && kind == Write::Replace { -number } else { number });
+    let known = entry().filter(|_| kind == Write::Replace).map(|entry| entry.0);
+    let number = known.unwrap_or_else(|| (js_sys::Math::random() * 1e9) as u32);
+    let state = JsValue::from([&number.to_string(), " ", origin].concat());
     match kind {
-        Write::Replace => history.replace_state_with_url(&number, "", Some(&url)).ok(),
-        Write::Push => history.push_state_with_url(&number, "", Some(&url)).ok(),
+        // An empty address stays empty.
+        Write::Replace if fragment == shown_fragment() => history.replace_state(&state, "").ok(),
+        Write::Replace => history.replace_state_with_url(&state, "", Some(&url)).ok(),
+        Write::Push => history.push_state_with_url(&state, "", Some(&url)).ok(),
     }
 }
 
@@ -205,11 +202,6 @@ fn history() -> Option<History> {
 
 fn shown_fragment() -> String {
     loader::fragment().trim_start_matches('#').to_owned()
-}
-
-/// The frames of a page would share one storage.
-fn storage() -> Option<Storage> {
-    tab_storage().filter(|_| !page_url::is_framed())
 }
 
 fn store(text: Option<String>) {

@@ -43,19 +43,25 @@ pub(crate) fn is_framed() -> bool {
 
 /// Replaces the fragment of the current history entry. Returns `false`, and changes nothing, if it
 /// is too long for an address.
-pub(crate) fn replace_fragment(fragment: &str) -> bool {
-    write_fragment(Write::Replace, fragment)
+pub(crate) fn replace_fragment(fragment: &str, origin: &str) -> bool {
+    write_fragment(Write::Replace, fragment, origin)
 }
 
 /// Adds a history entry with this fragment, unless it is too long for an address.
-pub(crate) fn push_fragment(fragment: &str) {
-    write_fragment(Write::Push, fragment);
+pub(crate) fn push_fragment(fragment: &str, origin: &str) {
+    write_fragment(Write::Push, fragment, origin);
 }
 
-fn write_fragment(kind: Write, fragment: &str) -> bool {
+/// Goes to a fragment, as a link to it does.
+pub(crate) fn follow(fragment: &str) {
+    // Fails only where the page may not navigate at all.
+    let _ = gloo::utils::window().location().set_hash(fragment);
+}
+
+fn write_fragment(kind: Write, fragment: &str, origin: &str) -> bool {
     let fits = fragment.len() <= link::READ_CHARS_MAX;
     if fits {
-        history::write(kind, fragment);
+        history::write(kind, fragment, origin);
     }
     fits
 }

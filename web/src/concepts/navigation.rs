@@ -4,6 +4,7 @@ use crate::actions::concepts_page::ConceptsPage;
 use crate::actions::course_place;
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::UserAction;
+use crate::widgets::header::in_this_tab;
 use gloo::utils::document;
 use yew::prelude::*;
 
@@ -12,19 +13,12 @@ pub(super) fn open_in_place(
     place: ConceptsPage,
     send: &Callback<UserAction>,
 ) -> Callback<MouseEvent> {
-    let send = send.clone();
-    Callback::from(move |event: MouseEvent| {
-        // With these keys the link opens in another tab or window.
-        if event.ctrl_key() || event.meta_key() || event.shift_key() {
-            return;
-        }
-        event.prevent_default();
-        send.emit(UserAction::Request(ScenarioRequest {
-            adds_to_history: false,
-            course: course_place::open(),
-            ..ScenarioRequest::link(place.fragment())
-        }));
-    })
+    let request = ScenarioRequest {
+        adds_to_history: false,
+        course: course_place::open(),
+        ..ScenarioRequest::link(place.fragment())
+    };
+    in_this_tab(send, UserAction::Request(request))
 }
 
 #[derive(Properties, PartialEq)]

@@ -135,7 +135,7 @@ impl ConceptPage<'_> {
                 <Opening key={lab.number()} {scenario} {skipped}
                     moment={Time(opening.at_us)} caption={opening.caption.clone()}
                     figure={figure.clone()} lab={lab.clone()}
-                    view_version={lab.view_version(0)} send={send.clone()} />
+                    view_version={lab.view_version()} send={send.clone()} />
             }
         }
     }

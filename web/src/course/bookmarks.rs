@@ -42,7 +42,7 @@ fn keep() -> Option<()> {
     // A page that the browser has kept alive may have been left before.
     storage.remove_item(BOOKMARK_KEY).ok()?;
     let bookmark = shown_run::lab()?.read(Session::bookmark)?;
-    let json = serde_json::to_string(&(Setting::at(shown_run::TOUR.get()), bookmark)).ok()?;
+    let json = serde_json::to_string(&(Setting::at(shown_run::tour()), bookmark)).ok()?;
     storage.set_item(BOOKMARK_KEY, &json).ok()
 }
 

@@ -29,7 +29,7 @@ fn stored(question: &QuestionView) -> Option<Option<usize>> {
     let item = &open.items()[index];
     // A swarm has a result only after it was drawn.
     let Some(result) = shown_run::result() else { return Some(None) };
-    let script = match shown_run::TOUR.get() {
+    let script = match shown_run::tour() {
         Some(place) => Some((scripts::loaded(place.id)?, place.script)),
         None => None,
     };

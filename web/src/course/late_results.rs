@@ -55,7 +55,7 @@ async fn note_line(line: &str) -> Result<(), Failure> {
         tour::load(&mut ScenarioRequest { tour: Some(place), ..request }, None).await
     } else {
         let request = ScenarioRequest::link(origin.to_owned());
-        load_and_read(&request, || Box::pin(async { true })).await
+        load_and_read(&request).await
     };
     let LoadOutcome::Scenario(read) = outcome else { return Err(Failure::Unavailable) };
     let session = read.ok().and_then(|story| Session::open(story).ok()).ok_or(Failure::Unusable)?;

@@ -12,7 +12,6 @@ use super::{load_results, overflow, own_tab, progress_file, teacher, tour_item};
 use crate::actions::concepts_page::ConceptsPage;
 use crate::actions::course_place::{self, ASSIGN_LINK, DROPPED_LINK, PRACTICE_LINK};
 use crate::actions::scenario_request::{ScenarioRequest, Source};
-use crate::actions::user_actions::UserAction;
 use crate::base::words;
 use crate::browser::mount_page::add_styles;
 use crate::browser::run_chunks::load_protocol;
@@ -20,7 +19,7 @@ use crate::browser::{engine, page_url};
 use crate::concepts::{self, Fetched};
 use crate::glossary;
 use crate::opening::host_results;
-use crate::opening::scenario_loading::{LoadOutcome, LoadSwarmPage, load_and_read};
+use crate::opening::scenario_loading::{LoadOutcome, load_and_read};
 use crate::playground::reached_goals::load_keeper;
 use faultline_scenario::link;
 use faultline_teaching::course::{
@@ -59,10 +58,7 @@ impl From<Screen> for Target {
 
 /// See [`crate::opening::scenario_loading::LoadCourse`]. After a failure the request is as it was,
 /// so that it can be tried again.
-pub(super) async fn load(
-    request: &mut ScenarioRequest,
-    load_swarm_page: LoadSwarmPage,
-) -> LoadOutcome {
+pub(super) async fn load(request: &mut ScenarioRequest) -> LoadOutcome {
     static PREPARE: Once = Once::new();
     PREPARE.call_once(|| {
         words::add(include_str!(concat!(env!("OUT_DIR"), "/courses.txt")));
@@ -77,7 +73,7 @@ pub(super) async fn load(
         ));
     });
     super::tools::remember_open_run();
-    match open(request, load_swarm_page).await {
+    match open(request).await {
         Ok((opened, outcome)) => {
             if outcome != LoadOutcome::Unavailable {
                 course_place::DROPPED.take();
@@ -90,10 +86,7 @@ pub(super) async fn load(
     }
 }
 
-async fn open(
-    request: &ScenarioRequest,
-    load_swarm_page: LoadSwarmPage,
-) -> Result<(ScenarioRequest, LoadOutcome), Problem> {
+async fn open(request: &ScenarioRequest) -> Result<(ScenarioRequest, LoadOutcome), Problem> {
     let is_address = request.source == ScenarioRequest::address().source;
     let is_by_host = !request.adds_to_history && !is_address && host_results::host().is_some();
     let target = match &request.source {
@@ -106,7 +99,7 @@ async fn open(
         Target::Screen(screen, notice) => (screen, notice),
         Target::Other(bytes) => {
             let file = ScenarioRequest::file(bytes);
-            let outcome = load_and_read(&file, load_swarm_page).await;
+            let outcome = load_and_read(&file).await;
             return Ok((file, outcome));
         }
     };
@@ -129,8 +122,8 @@ async fn open(
         let mut shown = ScenarioRequest { source, ..request.clone() };
         let outcome = match tour_item::load(&screen, &mut shown).await {
             Some(outcome) => outcome,
-            None if is_by_host => load_for_host(&shown, load_swarm_page).await,
-            None => load_and_read(&shown, load_swarm_page).await,
+            None if is_by_host => load_for_host(&shown).await,
+            None => load_and_read(&shown).await,
         };
         // An item that does not open must not take the rest of its course with it.
         if let (Screen::Item(open, index), LoadOutcome::Scenario(read)) = (&screen, &outcome)
@@ -148,10 +141,10 @@ async fn open(
 }
 
 /// Loads an item that the host has asked for, which does not count as a visit to a concept.
-async fn load_for_host(item: &ScenarioRequest, load_swarm_page: LoadSwarmPage) -> LoadOutcome {
-    let Some(place) = item.place() else { return load_and_read(item, load_swarm_page).await };
+async fn load_for_host(item: &ScenarioRequest) -> LoadOutcome {
+    let Some(place) = item.place() else { return load_and_read(item).await };
     match concepts::fetch(place.clone(), true).await {
-        Fetched::Place(link) => load_and_read(&ScenarioRequest::link(link), load_swarm_page).await,
+        Fetched::Place(link) => load_and_read(&ScenarioRequest::link(link)).await,
         Fetched::Unknown(reason) => LoadOutcome::Scenario(Box::new(Err(reason))),
         Fetched::Unavailable => LoadOutcome::Unavailable,
     }
@@ -321,9 +314,7 @@ async fn of_file(bytes: &[u8], is_by_host: bool) -> Result<Target, Problem> {
             let notice = progress_file::open(bytes).map_err(Problem::Invalid)?;
             Ok(Target::Screen(latest_course().map_or(Screen::List, Screen::Overview), Some(notice)))
         }
-        _ if !UserAction::Request(ScenarioRequest::file(bytes))
-            .is_allowed(&page_url::view_options()) =>
-        {
+        _ if !page_url::view_options().has_tools() => {
             Err(Problem::Invalid(words::plain("page-only-shows")))
         }
         _ => Ok(Target::Other(bytes.to_vec())),

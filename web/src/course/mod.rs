@@ -43,7 +43,7 @@ use crate::browser::chunk::chunk;
 use crate::browser::clock;
 use crate::concepts::{self, HtmlAroundRun, PlaceProps};
 use crate::glossary::FETCH_DELAY_MS;
-use crate::opening::scenario_loading::{LoadCourse, LoadOutcome, LoadSwarmPage, Loading};
+use crate::opening::scenario_loading::{LoadCourse, LoadOutcome, Loading};
 use crate::state::lab_handle::LabHandle;
 use crate::state::memory::Memory;
 use crate::state::shown_run;
@@ -67,7 +67,7 @@ pub(crate) struct CoursesChunk {
 }
 
 static COURSES: CoursesChunk = CoursesChunk {
-    load: |request, load_swarm_page| Box::pin(loading::load(request, load_swarm_page)),
+    load: |request| Box::pin(loading::load(request)),
     view: screen::view,
     bar: bar::view,
     was_drawn: following::was_drawn,
@@ -93,10 +93,10 @@ chunk!(courses, crate::course::COURSES, crate::course::CoursesChunk);
 chunk!(results, crate::course::RESULTS, crate::course::ResultsChunk);
 
 /// See [`LoadCourse`].
-pub(crate) fn load(request: &mut ScenarioRequest, load_swarm_page: LoadSwarmPage) -> Loading<'_> {
+pub(crate) fn load(request: &mut ScenarioRequest) -> Loading<'_> {
     Box::pin(async move {
         match courses::load().await.then(courses::loaded).flatten() {
-            Some(courses) => (courses.load)(request, load_swarm_page).await,
+            Some(courses) => (courses.load)(request).await,
             None => LoadOutcome::Unavailable,
         }
     })
@@ -127,12 +127,6 @@ pub(crate) async fn resume_reading(lab: &LabHandle, tour: Option<TourPlace>) {
     {
         (chunk.resume)(&json, lab, tour);
     }
-}
-
-/// The page of a run is about to draw this run. What its questions say depends on it.
-pub(crate) fn run_is_shown(lab: Option<LabHandle>, tour: Option<TourPlace>) {
-    shown_run::set(lab);
-    shown_run::TOUR.set(tour);
 }
 
 /// The page of a run has been drawn. The run may be behind a page that does not show it.

@@ -34,7 +34,7 @@ pub(super) fn note_run() {
 pub(super) fn note_swarm(swarm: &SwarmSession, memory: &Memory) {
     let (noted, revision) = (memory.get::<Noted>(), swarm.results_revision());
     if noted.advance_to(revision) {
-        shown_run::set_swarm(Some(swarm));
+        shown_run::set_swarm(swarm);
         note(&noted, shown_run::result().filter(|_| revision > 0));
     }
 }
@@ -70,7 +70,7 @@ fn note(noted: &Noted, result: Option<StoryResult>) {
     noted.tell(&result);
     let place = course_place::open();
     let item = place.as_ref().and_then(|place| place.item.downcast_ref::<Item>());
-    if let Some(tour) = shown_run::TOUR.get() {
+    if let Some(tour) = shown_run::tour() {
         tour_results::note_work(tour, &result, item);
     } else if let Some(item) = item {
         progress::change(|progress| progress.note_in_item(item, &result));

@@ -25,7 +25,7 @@ pub(super) struct NewStep {
 
 /// The step that is shown, unless it was the one at the last call. The first load calls it too.
 pub(super) fn new_step(lab: &LabHandle) -> Option<NewStep> {
-    let (place, telling) = (shown_run::TOUR.get()?, lab.telling()?);
+    let (place, telling) = (shown_run::tour()?, lab.telling()?);
     let (now, item) = (TourPlace { step: telling.step(), ..place }, course_place::open());
     let seen = SEEN.replace(Some((now, item.clone())));
     let before = seen.filter(|seen| seen.0.id == now.id && seen.1 == item).map(|seen| seen.0);

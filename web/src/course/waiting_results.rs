@@ -91,7 +91,7 @@ pub(super) fn end() -> Vec<WaitingResult> {
 
 impl WaitingResult {
     fn new(session: &Session, noted: Rc<Noted>, ends_script: bool) -> Self {
-        let (story, tour) = (session.timeline().opened_scenario().clone(), shown_run::TOUR.get());
+        let (story, tour) = (session.timeline().opened_scenario().clone(), shown_run::tour());
         let origin = match tour {
             Some(place) => format!("{}\t{}", place.id, place.script),
             None if story.library_id.is_empty() => page_url::fragment() + "\t",

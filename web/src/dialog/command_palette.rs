@@ -2,7 +2,7 @@
 
 use super::Modal;
 use crate::actions::concepts_page::{self, ConceptsPage};
-use crate::actions::course_place::{COURSES_LINK, PRACTICE_LINK, offers_solver};
+use crate::actions::course_place::{COURSES_LINK, PRACTICE_LINK};
 use crate::actions::early_keys;
 use crate::actions::scenario_request::{ScenarioRequest, Source, WRITE_LINK};
 use crate::actions::user_actions::{Dialog, LowerView, Panel, Selection, Tool, UserAction};
@@ -10,6 +10,7 @@ use crate::base::words::{self, TextArgument};
 use crate::browser::chunk::chunk;
 use crate::browser::mount_page::add_styles;
 use crate::browser::theme::Theme;
+use crate::chrome::Permissions;
 use crate::state::lab_handle::LabHandle;
 use crate::widgets::shared_widgets::open_playground;
 use crate::{code, glossary};
@@ -238,7 +239,8 @@ pub(super) fn use_entries(
 
 /// Everything that can be found from a run: commands, nodes, concepts and scenarios. Commands that
 /// change the run are left out unless it is `editable`.
-pub(crate) fn palette_entries(lab: &LabHandle, editable: bool) -> Vec<PaletteEntry> {
+pub(crate) fn palette_entries(lab: &LabHandle, may: Permissions) -> Vec<PaletteEntry> {
+    let editable = may.change;
     let scene = lab.read(|session| describe::scene(session.timeline()));
     let switch = lab.read(|session| session.timeline().step_by_step_switch());
     let hold_word = if scene.holding { "page-find-release" } else { "page-find-hold" };
@@ -272,16 +274,15 @@ pub(crate) fn palette_entries(lab: &LabHandle, editable: bool) -> Vec<PaletteEnt
         ("page-help", UserAction::ShowDialog(Some(Dialog::Help))),
     ];
     let allowed = |(_, action): &(&str, UserAction)| match action {
-        _ if action.compares() => editable && offers_solver(),
-        UserAction::Ask(_) => editable && offers_solver() && !lab.has_program(),
+        _ if action.compares() => editable && may.ask,
+        UserAction::Ask(_) => editable && may.ask && !lab.has_program(),
         _ => editable || !action.intervenes(),
     };
     let unfit = ["page-find-request", "page-logs"];
     let fits = |(word, _): &(&str, UserAction)| !(lab.has_program() && unfit.contains(word));
     let commands = commands.into_iter().filter(allowed).filter(fits);
     let commands = commands.map(|(word, action)| PaletteEntry::new(words::plain(word), action));
-    let commands =
-        commands.chain(comparisons(lab).into_iter().filter(|_| editable && offers_solver()));
+    let commands = commands.chain(comparisons(lab).into_iter().filter(|_| editable && may.ask));
     let names = lab.names();
     let nodes = scene.nodes.into_iter().map(|node| {
         let name = [("node", TextArgument::from(names.of(node.id)))];
@@ -325,11 +326,11 @@ fn comparisons(lab: &LabHandle) -> Vec<PaletteEntry> {
 }
 
 /// *Write this down*, if it is offered.
-pub(crate) fn write_down_entry() -> Option<PaletteEntry> {
+pub(crate) fn write_down_entry(may: Permissions) -> Option<PaletteEntry> {
     let [name, summary] = ["page-script-write-down", "page-find-write"].map(words::plain);
     let words = Searchable::new("", &name, &summary, "");
     let entry = PaletteEntry { summary, words, ..PaletteEntry::new(name, UserAction::WriteDown) };
-    super::menus::offers_write_down().then_some(entry)
+    may.write_down.then_some(entry)
 }
 
 /// What every page finds: all concepts once the map is there, all scenarios, and the theme.

@@ -251,6 +251,7 @@ page-present = Present
 page-present-stop = Stop presenting
 page-menu-search = Can this break?
 page-menu-offline = Use without a network
+page-recent-runs = Recent runs
 page-menu-theme = Theme
 page-theme-auto = same as the system
 page-theme-light = light

@@ -5,10 +5,10 @@
 //! The manual is written after the page has been packed, so it is never in the first load, the
 //! offline copy or the single file.
 
-use crate::actions::concepts_page::ConceptsPage;
 use crate::actions::course_place;
 use crate::base::words;
-use crate::browser::{loader, page_url};
+use crate::browser::loader;
+use crate::chrome::{Chrome, Guide, RunKind, Staged};
 use crate::state::lab_handle::LabHandle;
 use yew::prelude::*;
 
@@ -20,27 +20,21 @@ pub(super) const MARKDOWN: &str = "manual/embedding.html#markdown-sites";
 pub(crate) const SCRIPTS: &str = "manual/scripts.html";
 
 /// The page about what is open.
-pub(super) fn page_about(lab: &LabHandle, shows_run: bool) -> &'static str {
-    let shows = |selector| matches!(gloo::utils::document().query_selector(selector), Ok(Some(_)));
-    let course = course_place::fragment();
-    if shows(".ask") {
-        "manual/ask.html"
-    } else if shows(".script") {
-        SCRIPTS
-    } else if shows_run && lab.read(|session| session.timeline().has_program()) {
-        "manual/own-code.html"
-    } else if course.as_deref().is_some_and(|it| it.starts_with(course_place::PRACTICE_LINK)) {
-        "manual/problems.html"
-    } else if course.is_some() {
-        "manual/courses.html"
-    } else if ConceptsPage::in_fragment(&page_url::fragment()).is_some() {
-        "manual/page.html#the-map-and-its-concepts"
-    } else if lab.read(|session| session.timeline().is_diagram()) {
-        "manual/diagrams.html"
-    } else if lab.read(|session| session.timeline().is_recording()) {
-        "manual/traces.html"
-    } else {
-        "manual/page.html"
+pub(super) fn page_about(chrome: Chrome, lab: Option<&LabHandle>) -> &'static str {
+    let (course, kind) = (course_place::fragment(), lab.map_or(RunKind::Swarm, LabHandle::kind));
+    let is_practice =
+        course.as_deref().is_some_and(|it| it.starts_with(course_place::PRACTICE_LINK));
+    match kind {
+        _ if chrome.stage == Staged::Question => "manual/ask.html",
+        _ if chrome.guide == Guide::Script => SCRIPTS,
+        RunKind::Swarm => SWARMS,
+        RunKind::Program if chrome.shows_run => "manual/own-code.html",
+        _ if is_practice => "manual/problems.html",
+        _ if course.is_some() => "manual/courses.html",
+        _ if chrome.is_in_text => "manual/page.html#the-map-and-its-concepts",
+        RunKind::Diagram => "manual/diagrams.html",
+        RunKind::Recording => "manual/traces.html",
+        RunKind::Library | RunKind::Program => "manual/page.html",
     }
 }
 

@@ -4,16 +4,18 @@ use super::draft_list::DraftList;
 use super::header_menu::HeaderMenu;
 use super::scenario_library::ScenarioLibrary;
 use super::{language_choice, manual, share};
-use crate::actions::course_place::{COURSES_LINK, PRACTICE_LINK, offers_solver, offers_writing};
+use crate::actions::course_place::{COURSES_LINK, PRACTICE_LINK};
 use crate::actions::scenario_request::{ScenarioRequest, WRITE_LINK};
 use crate::actions::user_actions::{Dialog, Panel, UserAction};
 use crate::base::words;
 use crate::browser::full_screen::is_full_screen;
 use crate::browser::page_url;
 use crate::browser::theme::Theme;
+use crate::chrome::{Chrome, Subject};
 use crate::code;
 use crate::opening::local_files;
-use crate::stage::handling::is_in_editor;
+use crate::state::tours;
+use crate::widgets::icons::{Icon, icon};
 use crate::widgets::playback_controls::selected_index;
 use faultline_scenario::diagram;
 use yew::prelude::*;
@@ -22,29 +24,12 @@ use yew::prelude::*;
 pub(crate) struct MenuPage<'a> {
     /// The protocol and the title of the scenario that is open.
     pub(crate) open_scenario: (&'static str, String),
-    pub(crate) subject: Subject,
-    /// Whether the user may change the run.
-    pub(crate) editable: bool,
+    pub(crate) chrome: Chrome,
+    /// The names of the visits that were left, and the requests that lead back to them.
+    pub(crate) recent_runs: Vec<(String, ScenarioRequest)>,
     /// The URL of the page of the manual that explains what is open.
     pub(crate) manual: &'static str,
     pub(crate) send: &'a Callback<UserAction>,
-}
-
-/// What a page is about.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Subject {
-    /// A run of a protocol of the library.
-    Run,
-    Swarm,
-    /// The tab *Ask*.
-    Question,
-    /// *Compare*, which hides the column in a narrow window.
-    Comparison,
-    /// A user's program, recording or diagram.
-    OwnWork,
-    /// The map, a concept or a course.
-    Text,
-    FirstScreen,
 }
 
 /// One of the header's dialogs.
@@ -67,21 +52,25 @@ fn view_menu(page: &MenuPage<'_>) -> Html {
     let show = |word, dialog| item(word, UserAction::ShowDialog(Some(dialog)));
     let options = page_url::view_options();
     let present = if is_full_screen() { "page-present-stop" } else { "page-present" };
-    let is_question = matches!(page.subject, Subject::Question | Subject::Comparison);
-    let is_of_library = matches!(page.subject, Subject::Run | Subject::Swarm) || is_question;
-    let has_settings = page.editable && options.panels.has_column();
+    let is_question = matches!(page.chrome.subject, Subject::Question | Subject::Comparison);
+    let is_of_library = matches!(page.chrome.subject, Subject::Run | Subject::Swarm) || is_question;
+    let has_settings = page.chrome.may.change && options.panels.has_column();
     let settings = || item("page-settings", UserAction::ShowPanel(Some(Panel::Settings)));
     html! {
         <>
+            { view_recent_runs(page) }
             // What a wide window has in its header and above its column.
             <div class="menu-group narrow-only">
                 if is_of_library && options.has_playground() {
                     { item("page-playground", UserAction::OpenPlayground) }
                 }
-                if is_of_library && options.has_tools() && offers_solver() {
+                if is_of_library && page.chrome.may.ask {
                     { item("page-ask", UserAction::Ask(Some(String::new()))) }
                 }
                 <div class="of-library">
+                    if is_of_library && tours::link_for_system(page.open_scenario.0).is_some() {
+                        { item("page-tour", UserAction::OpenTour) }
+                    }
                     if is_of_library {
                         { item("page-library", UserAction::OpenStories) }
                     }
@@ -91,22 +80,22 @@ fn view_menu(page: &MenuPage<'_>) -> Html {
                 </div>
                 { item("page-map", open_link("map")) }
             </div>
-            if page.subject == Subject::Comparison && has_settings {
+            if page.chrome.subject == Subject::Comparison && has_settings {
                 <div class="menu-group">{ settings() }</div>
             }
-            if page.subject != Subject::Text && !is_question {
+            if page.chrome.subject != Subject::Text && !is_question {
                 <div class="menu-group">
                     { item(present, UserAction::FullScreen) }
-                    if page.subject == Subject::Run && page.editable {
+                    if page.chrome.subject == Subject::Run && page.chrome.may.change {
                         if has_settings {
                             { settings() }
                         }
-                        if offers_solver() {
+                        if page.chrome.may.ask {
                             { item("page-menu-search", UserAction::ask_if_it_breaks()) }
                         }
                     }
                     <p class="file-row">
-                        if page.subject != Subject::FirstScreen {
+                        if page.chrome.subject != Subject::FirstScreen {
                             <button type="button" onclick={page.send.reform(|_| UserAction::Save)}>
                                 { words::plain("page-share-save") }
                             </button>
@@ -124,6 +113,23 @@ fn view_menu(page: &MenuPage<'_>) -> Html {
             { view_themes(page.send) }
             { language_choice::view() }
         </>
+    }
+}
+
+fn view_recent_runs(page: &MenuPage<'_>) -> Html {
+    let run = |(name, request): &(String, ScenarioRequest)| {
+        let onclick = super::close_and(page.send, UserAction::Request(request.clone()));
+        html! { <button type="button" {onclick}>{ name }</button> }
+    };
+    html! {
+        if !page.recent_runs.is_empty() {
+            <details class="menu-group recent-runs">
+                <summary class="button">
+                    { words::plain("page-recent-runs") }{ icon(Icon::Chevron) }
+                </summary>
+                <>{ for page.recent_runs.iter().map(run) }</>
+            </details>
+        }
     }
 }
 
@@ -149,12 +155,12 @@ fn view_themes(send: &Callback<UserAction>) -> Html {
 
 fn view_create(page: &MenuPage<'_>) -> Html {
     let item = |word, about, action| row(page.send, word, Some(about), action);
-    // Not `page.editable`: the author of a diagram has no tools, but may go on to write a story.
-    let may_write = page_url::view_options().has_tools();
+    // The author of a diagram cannot change its run, but may go on to write a story.
+    let may_write = page.chrome.may.edit;
     html! {
         <>
-            if matches!(page.subject, Subject::Run | Subject::Swarm | Subject::OwnWork)
-                && offers_write_down()
+            if matches!(page.chrome.subject, Subject::Run | Subject::Swarm | Subject::OwnWork)
+                && page.chrome.may.write_down
             {
                 { item("page-script-write-down", "page-find-write", UserAction::WriteDown) }
             }
@@ -180,11 +186,6 @@ fn example_trace_row(send: &Callback<UserAction>) -> Html {
         action
     });
     row(&send, "page-own-trace", Some("page-own-trace-about"), UserAction::Request(request))
-}
-
-/// Whether the menus offer *Write this down*. The run in the editor is written down already.
-pub(super) fn offers_write_down() -> bool {
-    offers_writing(&page_url::view_options()) && !is_in_editor()
 }
 
 fn open_link(link: &str) -> UserAction {

@@ -1,15 +1,17 @@
-//! The dialogs that open over the page of a run.
+//! The dialogs that open over the page.
 
-use super::command_palette::{self, CommandPalette};
+use super::command_palette::{self, CommandPalette, PaletteEntry};
 use super::damage::DamageDialog;
 use super::help::Help;
 use super::legend::Legend;
-use super::menus::{self, MenuPage, Subject};
+use super::menus::{self, MenuPage};
 use super::partition::Partition;
 use super::share::{self, Share, TourTargets};
 use crate::actions::keyboard_shortcuts::SHORTCUTS;
+use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::{Dialog, UserAction};
 use crate::base::words;
+use crate::chrome::{Chrome, Subject};
 use crate::figure::footer::file_title;
 use crate::opening::local_files;
 use crate::state::lab_handle::{LabHandle, ViewVersion};
@@ -18,23 +20,16 @@ use yew::prelude::*;
 
 /// The page under it.
 pub(crate) struct OverlayProps<'a> {
-    pub(crate) lab: &'a LabHandle,
+    /// The run, unless it is a swarm.
+    pub(crate) lab: Option<&'a LabHandle>,
     pub(crate) view_version: ViewVersion,
-    /// Whether the page shows the run, and not the map, a still figure or a question.
-    pub(crate) shows_run: bool,
-    /// The protocol whose tour is open. A tour takes none of the lab's commands, and may show a run
-    /// of another protocol.
-    pub(crate) tour: Option<&'static str>,
-    /// What *Share* offers of that tour.
+    pub(crate) chrome: Chrome,
+    /// The protocol and the title of what is open. A tour may show a run of another protocol.
+    pub(crate) open_scenario: (&'static str, String),
+    /// What *Share* offers of the open tour.
     pub(crate) tour_targets: &'a dyn Fn() -> Option<TourTargets>,
-    /// Whether the run is the whole page, and not a part of a text.
-    pub(crate) is_lab: bool,
-    /// Whether it is the first screen.
-    pub(crate) is_first: bool,
-    /// Whether *Compare* has the place of the stage.
-    pub(crate) is_comparing: bool,
-    /// Whether the user may change the run.
-    pub(crate) editable: bool,
+    /// The names of the visits that were left, and the requests that lead back to them.
+    pub(crate) recent_runs: &'a dyn Fn() -> Vec<(String, ScenarioRequest)>,
     /// Whether single keys are shortcuts.
     pub(crate) shortcuts: bool,
     pub(crate) send: &'a Callback<UserAction>,
@@ -51,62 +46,54 @@ pub(super) static OVERLAYS: OverlaysChunk = OverlaysChunk { dialog, save };
 
 fn dialog(dialog: Dialog, page: &OverlayProps<'_>) -> Html {
     super::add_texts();
-    let (lab, send) = (page.lab.clone(), page.send.clone());
-    match dialog {
-        Dialog::Share => {
-            let tour = (page.tour_targets)();
+    let (chrome, send) = (page.chrome, page.send.clone());
+    let manual = super::manual::page_about(chrome, page.lab);
+    match (dialog, page.lab.cloned()) {
+        (Dialog::Library | Dialog::Systems | Dialog::Create | Dialog::Menu, _) => {
+            let (open_scenario, recent_runs) = (page.open_scenario.clone(), (page.recent_runs)());
+            menus::view(
+                dialog,
+                MenuPage { open_scenario, chrome, recent_runs, manual, send: &send },
+            )
+        }
+        (Dialog::Offline, _) => super::offline::dialog(send),
+        // A swarm has its own, or none of that kind.
+        (_, None) => Html::default(),
+        (Dialog::Share, Some(lab)) => {
+            let (tour, title) = ((page.tour_targets)(), page.open_scenario.1.clone());
             let subject = Callback::from(move |()| share::Subject::of_session(&lab, tour.clone()));
-            let title = page.lab.read(|session| session.timeline().title().to_owned());
             html! { <Share key={page.view_version.epoch} {subject} {title} {send} /> }
         }
-        Dialog::Help => html! {
-            <Help keys={&SHORTCUTS[..]} shortcuts={page.shortcuts} {send}
-                manual={super::manual::page_about(page.lab, page.shows_run)}>
-                if page.shows_run {
+        (Dialog::Help, Some(lab)) => html! {
+            <Help keys={&SHORTCUTS[..]} shortcuts={page.shortcuts} {send} {manual}>
+                if has_run(chrome) {
                     <Legend key={page.view_version.epoch} {lab} />
                 }
             </Help>
         },
-        Dialog::CommandPalette => {
-            let (shows_run, editable) = (page.shows_run && page.tour.is_none(), page.editable);
-            let has_run = page.shows_run;
-            let entries = Callback::from(move |()| {
-                let mut entries: Vec<_> = match shows_run {
-                    true => command_palette::palette_entries(&lab, editable),
-                    false => command_palette::other_pages().collect(),
-                };
-                if has_run {
-                    entries.extend(command_palette::write_down_entry());
-                }
-                entries
-            });
+        (Dialog::CommandPalette, Some(lab)) => {
+            let entries = Callback::from(move |()| palette_entries(&lab, chrome));
             html! { <CommandPalette {entries} {send} /> }
         }
-        Dialog::Library | Dialog::Systems | Dialog::Create | Dialog::Menu => {
-            let open_scenario = lab.read(|it| {
-                (page.tour.unwrap_or(it.timeline().protocol()), it.timeline().title().to_owned())
-            });
-            let subject = if page.is_first {
-                Subject::FirstScreen
-            } else if !page.is_lab {
-                Subject::Text
-            } else if page.is_comparing {
-                Subject::Comparison
-            } else if !page.shows_run {
-                Subject::Question
-            } else if lab.has_program() || lab.read(|session| session.timeline().is_prerecorded()) {
-                Subject::OwnWork
-            } else {
-                Subject::Run
-            };
-            let (editable, send) = (page.editable, page.send);
-            let manual = super::manual::page_about(page.lab, page.shows_run);
-            menus::view(dialog, MenuPage { open_scenario, subject, editable, manual, send })
-        }
-        Dialog::Offline => super::offline::dialog(send),
-        Dialog::Damage(node) => html! { <DamageDialog {lab} {node} {send} /> },
-        Dialog::Partition => html! { <Partition {lab} {send} /> },
+        (Dialog::Damage(node), Some(lab)) => html! { <DamageDialog {lab} {node} {send} /> },
+        (Dialog::Partition, Some(lab)) => html! { <Partition {lab} {send} /> },
     }
+}
+
+/// Whether the dialogs are about the run. Those of the first screen only offer other pages.
+fn has_run(chrome: Chrome) -> bool {
+    chrome.shows_run && chrome.subject != Subject::FirstScreen
+}
+
+fn palette_entries(lab: &LabHandle, chrome: Chrome) -> Vec<PaletteEntry> {
+    // Most commands need a timeline.
+    let mut entries = if has_run(chrome) && chrome.has_timeline {
+        command_palette::palette_entries(lab, chrome.may)
+    } else {
+        command_palette::other_pages().collect()
+    };
+    entries.extend(command_palette::write_down_entry(chrome.may).filter(|_| has_run(chrome)));
+    entries
 }
 
 fn save(lab: &LabHandle) -> Result<(), String> {

@@ -10,7 +10,6 @@ mod projector;
 
 use crate::actions::user_actions::UserAction;
 use crate::browser::chunk::chunk;
-use crate::browser::full_screen::is_full_screen;
 use crate::browser::page_url::ViewOptions;
 use crate::state::lab_handle::{LabHandle, ViewVersion};
 use crate::widgets::playback_controls::PlaybackRefs;
@@ -42,8 +41,3 @@ static FIGURE: FigureChunk = FigureChunk {
 };
 
 chunk!(figure_view, crate::figure::FIGURE, crate::figure::FigureChunk);
-
-/// Whether the address asks for a figure, or the user is presenting.
-pub(crate) fn is_wanted(options: &ViewOptions) -> bool {
-    options.is_figure() || is_full_screen()
-}

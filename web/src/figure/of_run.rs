@@ -65,7 +65,7 @@ fn FirstPicture(props: &FirstPictureProps) -> Html {
 fn complete_step(lab: &LabHandle, send: &Callback<UserAction>) {
     let telling = lab.telling().filter(|telling| telling.story.state == StoryPhase::Continues);
     if let Some(time) = telling.and_then(|telling| telling.destination)
-        && lab.go_on(Command::RunTo(time), false).is_ok()
+        && lab.apply(Command::RunTo(time)).is_ok()
     {
         send.emit(UserAction::Do(Command::Pause));
     }

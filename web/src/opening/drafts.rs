@@ -119,8 +119,7 @@ impl Draft {
             Content::Story(story, None) => (story, run_in_library(story)),
             Content::Unreadable(_) => return Err(words::plain("page-drafts-damaged-about")),
         };
-        let LoadOutcome::Scenario(read) = load_and_read(&run, || Box::pin(async { true })).await
-        else {
+        let LoadOutcome::Scenario(read) = load_and_read(&run).await else {
             return Err(words::say("page-not-loaded", &[("protocol", missing_title(&run).into())]));
         };
         let opened = open_draft((*read)?, story).map_err(|error| error.to_string())?;

@@ -11,7 +11,7 @@ use crate::browser::clock::end_of_task;
 use crate::browser::page_url::ViewOptions;
 use crate::opening::host_messages::host_messages;
 use crate::opening::local_files;
-use crate::opening::scenario_loading::{LoadOutcome, LoadSwarmPage, load_request};
+use crate::opening::scenario_loading::{LoadOutcome, load_request};
 use crate::state::lab_handle::LabHandle;
 use faultline_session::describe;
 use faultline_wasm::host_message::{HostRequest, MessageToHost, OutgoingMessage};
@@ -41,9 +41,7 @@ const SEARCHED_EVENTS_MAX: u32 = 2_000;
 const WAITING_MAX: usize = 1_000;
 
 thread_local! {
-    /// The page that carries out the requests now: that of a run, or that of a swarm.
-    static RECEIVER: RefCell<Option<Callback<ReceivedRequest>>> = const { RefCell::new(None) };
-    /// The same page, for what the embedding page does in the place of the user.
+    /// The page, for what the embedding page does in the place of the user.
     static SEND: RefCell<Option<Callback<UserAction>>> = const { RefCell::new(None) };
 }
 
@@ -86,12 +84,11 @@ pub(crate) fn requested_scenario(request: &HostRequest) -> Option<ScenarioReques
 }
 
 impl HostPage {
-    /// The parent frame, if this page is embedded. From now on its requests go to `receiver`. The
-    /// first time it is told that the page is ready.
+    /// The parent frame, if this page is embedded. It is told that the page is ready, and from now
+    /// on its requests go to `receiver`.
     pub(crate) fn connect(
         receiver: Callback<ReceivedRequest>,
         send: Callback<UserAction>,
-        load_swarm_page: LoadSwarmPage,
     ) -> Option<Self> {
         let window = gloo::utils::window();
         let parent = window.parent().ok().flatten()?;
@@ -99,18 +96,12 @@ impl HostPage {
             return None;
         }
         SEND.set(Some(send));
-        let is_first = RECEIVER.replace(Some(receiver)).is_none();
-        if is_first {
-            listen(&window, parent, load_swarm_page);
-            spawn_local(async move {
-                if host_messages::load().await {
-                    post(&OutgoingMessage::new(
-                        faultline_wasm::host_message_handler::ready(),
-                        None,
-                    ));
-                }
-            });
-        }
+        listen(&window, parent, receiver);
+        spawn_local(async move {
+            if host_messages::load().await {
+                post(&OutgoingMessage::new(faultline_wasm::host_message_handler::ready(), None));
+            }
+        });
         Some(Self { reported_at: 0.0, reported: (0, 0) })
     }
 
@@ -121,7 +112,8 @@ impl HostPage {
 
     /// Reports new milestones and the current moment of a run. Returns `true` if that has to wait
     /// for a later frame.
-    pub(crate) fn report_progress(&mut self, lab: &LabHandle, epoch: u32, now: f64) -> bool {
+    pub(crate) fn report_progress(&mut self, lab: &LabHandle, now: f64) -> bool {
+        let epoch = lab.view_version().epoch;
         let Some(messages) = host_messages::loaded() else { return now < LOADING_MS_MAX };
         let events = lab.read(|session| session.timeline().event_count());
         let (reported_epoch, reported_events) = self.reported;
@@ -156,7 +148,7 @@ impl HostPage {
 }
 
 /// Listens to the parent frame as long as the page is open.
-fn listen(window: &Window, parent: Window, load_swarm_page: LoadSwarmPage) {
+fn listen(window: &Window, parent: Window, receiver: Callback<ReceivedRequest>) {
     // The first message stays in here until it is carried out.
     let waiting = Rc::new(RefCell::new(VecDeque::new()));
     let on_message = move |event: &web_sys::Event| {
@@ -173,14 +165,14 @@ fn listen(window: &Window, parent: Window, load_swarm_page: LoadSwarmPage) {
         }
         waiting.borrow_mut().push_back(event.data());
         if count == 0 {
-            spawn_local(carry_out(Rc::clone(&waiting), load_swarm_page));
+            spawn_local(carry_out(Rc::clone(&waiting), receiver.clone()));
         }
     };
     EventListener::new(window, "message", on_message).forget();
 }
 
 /// Passes the messages on in their order.
-async fn carry_out(waiting: Rc<RefCell<VecDeque<JsValue>>>, load_swarm_page: LoadSwarmPage) {
+async fn carry_out(waiting: Rc<RefCell<VecDeque<JsValue>>>, receiver: Callback<ReceivedRequest>) {
     loop {
         let Some(message) = waiting.borrow().front().cloned() else { return };
         let messages = host_messages::load().await.then(host_messages::loaded).flatten();
@@ -194,7 +186,7 @@ async fn carry_out(waiting: Rc<RefCell<VecDeque<JsValue>>>, load_swarm_page: Loa
             None => {}
             Some(Ok((id, request))) => {
                 let request = ReceivedRequest { id, request, is_answered: true, opens_place: None };
-                pass_on(&message, request, load_swarm_page).await;
+                pass_on(&message, request, &receiver).await;
             }
             Some(Err(refusal)) => post(&refusal),
         }
@@ -203,11 +195,15 @@ async fn carry_out(waiting: Rc<RefCell<VecDeque<JsValue>>>, load_swarm_page: Loa
 }
 
 /// Loads what a request needs, and passes it on.
-async fn pass_on(value: &JsValue, mut message: ReceivedRequest, load_swarm_page: LoadSwarmPage) {
+async fn pass_on(
+    value: &JsValue,
+    mut message: ReceivedRequest,
+    receiver: &Callback<ReceivedRequest>,
+) {
     let mut scenario = requested_scenario(&message.request);
     if let Some(scenario) = &mut scenario {
         scenario.adds_to_history = false;
-        match load_request(scenario, load_swarm_page, || {}).await {
+        match load_request(scenario, || {}).await {
             LoadOutcome::Scenario(read) => {
                 if let Err(reason) = &*read {
                     return refuse(value, reason);
@@ -224,11 +220,11 @@ async fn pass_on(value: &JsValue, mut message: ReceivedRequest, load_swarm_page:
             }
         }
     }
-    let emit = |message| RECEIVER.with_borrow(Clone::clone).map(|receiver| receiver.emit(message));
+    let emit = |message| receiver.emit(message);
     let options = requests_of_options(&message.request);
     emit(message);
     if scenario.is_some() {
-        // Another page may take the place of this one, and the next message is for that.
+        // The page shows the run before the next message moves it.
         end_of_task().await;
     }
     for request in options.into_iter().flatten() {

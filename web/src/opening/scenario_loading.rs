@@ -19,6 +19,7 @@ use faultline_scenario::{Scenario, first_protocol, link, missing_protocol, proto
 use gloo::timers::callback::Timeout;
 use std::cell::Cell;
 use std::pin::Pin;
+use std::sync::OnceLock;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -28,27 +29,38 @@ pub(crate) const SLOW_MS: u32 = 200;
 thread_local! {
     /// The number of the latest request: it wins, also if an earlier one takes longer.
     static LATEST: Cell<u32> = const { Cell::new(0) };
-    /// The pages put it here: courses are not known in this folder.
-    pub(crate) static LOAD_COURSE: Cell<Option<LoadCourse>> = const { Cell::new(None) };
-    /// The same for what a scenario with a program needs.
-    pub(crate) static LOAD_CODE: Cell<Option<fn() -> Preparing>> = const { Cell::new(None) };
-    /// The same for the editor of diagrams.
-    pub(crate) static LOAD_DIAGRAM: Cell<Option<fn() -> Preparing>> = const { Cell::new(None) };
-    /// The same for the editor of scripts.
-    pub(crate) static LOAD_SCRIPT: Cell<Option<LoadScript>> = const { Cell::new(None) };
-    /// The same for tours.
-    pub(crate) static LOAD_TOUR: Cell<Option<LoadTour>> = const { Cell::new(None) };
 }
 
 /// The loading of a part of the page, which gives `false` if it fails.
 pub(crate) type Preparing = Pin<Box<dyn Future<Output = bool>>>;
 
-/// Loads the page of swarms; `false` if that fails. The pages pass it in: they are not known here.
-pub(crate) type LoadSwarmPage = fn() -> Preparing;
+/// What loads the parts of the page that a request may need. They are not known in this folder.
+pub(crate) struct Loaders {
+    pub(crate) course: LoadCourse,
+    /// For a scenario with a program.
+    pub(crate) code: fn() -> Preparing,
+    pub(crate) diagram: fn() -> Preparing,
+    pub(crate) script: LoadScript,
+    pub(crate) tour: LoadTour,
+    pub(crate) swarm: fn() -> Preparing,
+}
+
+static LOADERS: OnceLock<&Loaders> = OnceLock::new();
+
+impl Loaders {
+    /// The page does this once, before anything is loaded.
+    pub(crate) fn register(&'static self) {
+        LOADERS.get_or_init(|| self);
+    }
+}
+
+fn loaders() -> &'static Loaders {
+    LOADERS.get().expect("they are registered when the page starts")
+}
 
 /// Loads what a request about a course leads to. The request then names the run or the page that is
 /// shown, and its place in the course.
-pub(crate) type LoadCourse = for<'a> fn(&'a mut ScenarioRequest, LoadSwarmPage) -> Loading<'a>;
+pub(crate) type LoadCourse = for<'a> fn(&'a mut ScenarioRequest) -> Loading<'a>;
 /// Gives a request its script for the editor. If that is impossible, the outcome so far stands.
 pub(crate) type LoadScript = for<'a> fn(&'a mut ScenarioRequest, LoadOutcome) -> Loading<'a>;
 /// Loads the script that a request for a tour leads to, or that the run of a what-if has left.
@@ -77,7 +89,6 @@ impl LoadOutcome {
 /// Loads what the scenario needs, and reads it. `when_slow` is called if that takes a while.
 pub(crate) async fn load_request(
     request: &mut ScenarioRequest,
-    load_swarm_page: LoadSwarmPage,
     when_slow: impl FnOnce() + 'static,
 ) -> LoadOutcome {
     let number = LATEST.get().wrapping_add(1);
@@ -94,20 +105,18 @@ pub(crate) async fn load_request(
         link_writer::load().await;
     }
     let mut loaded = LoadOutcome::Unavailable;
-    if let Some(load_tour) = LOAD_TOUR.get().filter(|_| is_tour(&request.source)) {
-        loaded = load_tour(request, None).await;
+    if is_tour(&request.source) {
+        loaded = (loaders().tour)(request, None).await;
     } else if !request.asks_to_write() {
-        loaded = load_and_read(request, load_swarm_page).await;
-        if let (Some(load_tour), Some(run)) = (LOAD_TOUR.get(), what_if_of_tour(request, &loaded)) {
-            loaded = load_tour(request, Some(run)).await;
+        loaded = load_and_read(request).await;
+        if let Some(run) = what_if_of_tour(request, &loaded) {
+            loaded = (loaders().tour)(request, Some(run)).await;
         }
     }
-    if let Some(load_course) = LOAD_COURSE.get().filter(|_| is_about_courses(&request.source)) {
-        loaded = load_course(request, load_swarm_page).await;
-    } else if let Some(load_script) = LOAD_SCRIPT.get()
-        && (request.asks_to_write() || loaded.may_be_wrong_script())
-    {
-        loaded = load_script(request, loaded).await;
+    if is_about_courses(&request.source) {
+        loaded = (loaders().course)(request).await;
+    } else if request.asks_to_write() || loaded.may_be_wrong_script() {
+        loaded = (loaders().script)(request, loaded).await;
     }
     drop(timer);
     if is_latest() { loaded } else { LoadOutcome::Superseded }
@@ -122,31 +131,23 @@ fn what_if_of_tour(request: &ScenarioRequest, loaded: &LoadOutcome) -> Option<Sc
 }
 
 /// Loads what the scenario needs and reads it, whatever is asked for meanwhile.
-pub(crate) async fn load_and_read(
-    request: &ScenarioRequest,
-    load_swarm_page: LoadSwarmPage,
-) -> LoadOutcome {
+pub(crate) async fn load_and_read(request: &ScenarioRequest) -> LoadOutcome {
     let Source::ConceptsPage(place) = &request.source else {
-        return load_source(&request.source, load_swarm_page).await;
+        return load_source(&request.source).await;
     };
     match concepts::fetch(place.clone(), false).await {
-        Fetched::Place(link) => load_source(&Source::Link(link), load_swarm_page).await,
+        Fetched::Place(link) => load_source(&Source::Link(link)).await,
         Fetched::Unknown(reason) => LoadOutcome::Scenario(Box::new(Err(reason))),
         Fetched::Unavailable => LoadOutcome::Unavailable,
     }
 }
 
-/// Loads the scenario and tells the page how that went. A page that has been replaced meanwhile
-/// does not hear it.
-pub(crate) fn open_request(
-    mut request: ScenarioRequest,
-    load_swarm_page: LoadSwarmPage,
-    send: Callback<UserAction>,
-) {
+/// Loads the scenario and tells the page how that went.
+pub(crate) fn open_request(mut request: ScenarioRequest, send: Callback<UserAction>) {
     spawn_local(async move {
         let (slow, text) = (send.clone(), loading_sentence(&request));
         let when_slow = move || slow.emit(UserAction::ShowOpening(OpeningStatus::Slow(text)));
-        match load_request(&mut request, load_swarm_page, when_slow).await {
+        match load_request(&mut request, when_slow).await {
             LoadOutcome::Scenario(scenario) => send.emit(UserAction::Open(request, scenario)),
             LoadOutcome::Unavailable => {
                 send.emit(UserAction::ShowOpening(OpeningStatus::Failed(request)));
@@ -209,7 +210,7 @@ pub(crate) fn missing_title(request: &ScenarioRequest) -> String {
         .map_or_else(|| words::plain("page-scenario"), protocol_title)
 }
 
-async fn load_source(source: &Source, load_swarm_page: LoadSwarmPage) -> LoadOutcome {
+async fn load_source(source: &Source) -> LoadOutcome {
     if matches!(source, Source::Link(text) if link::needs_player(text)) && !has_player().await {
         return LoadOutcome::Unavailable;
     }
@@ -249,8 +250,8 @@ async fn load_source(source: &Source, load_swarm_page: LoadSwarmPage) -> LoadOut
         let _ = loader::quoted_translations().await;
     }
     let load_editor = match scenario.as_ref().map(|it| it.protocol.as_str()) {
-        Ok(faultline_scenario::guests::code::PROTOCOL) => LOAD_CODE.get(),
-        Ok(faultline_scenario::diagram::PROTOCOL) => LOAD_DIAGRAM.get(),
+        Ok(faultline_scenario::guests::code::PROTOCOL) => Some(loaders().code),
+        Ok(faultline_scenario::diagram::PROTOCOL) => Some(loaders().diagram),
         _ => None,
     };
     if let Some(load_editor) = load_editor
@@ -258,7 +259,7 @@ async fn load_source(source: &Source, load_swarm_page: LoadSwarmPage) -> LoadOut
     {
         return LoadOutcome::Unavailable;
     }
-    if scenario.as_ref().is_ok_and(Scenario::is_swarm) && !load_swarm_page().await {
+    if scenario.as_ref().is_ok_and(Scenario::is_swarm) && !(loaders().swarm)().await {
         return LoadOutcome::Unavailable;
     }
     LoadOutcome::Scenario(Box::new(scenario))

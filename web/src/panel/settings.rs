@@ -5,7 +5,6 @@ use super::bandwidth_fields;
 use super::change::making;
 use super::setting_field::SettingField;
 use super::settings_filter::{self, matches};
-use crate::actions::course_place::offers_solver;
 use crate::actions::user_actions::{Selection, UserAction};
 use crate::base::words;
 use crate::browser::chunk::chunk;
@@ -32,6 +31,7 @@ pub(crate) struct SettingsProps {
     /// How many interventions the run has.
     pub(crate) interventions: usize,
     pub(crate) selection: Option<Selection>,
+    pub(crate) may_ask: bool,
     pub(crate) send: Callback<UserAction>,
 }
 
@@ -260,7 +260,7 @@ fn view_caution(props: &SettingsProps, row: &SettingRow) -> Html {
 fn view_search(props: &SettingsProps) -> Html {
     let onclick = props.send.reform(|_: MouseEvent| UserAction::ask_if_it_breaks());
     html! {
-        <button type="button" class="text-button" hidden={!offers_solver()} {onclick}>
+        <button type="button" class="text-button" hidden={!props.may_ask} {onclick}>
             { words::plain("page-search") }
         </button>
     }

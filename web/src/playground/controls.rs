@@ -2,9 +2,10 @@
 
 use super::following::{self, Setup};
 use super::last_change;
+use crate::actions::focus_keeper;
 use crate::actions::keyboard_shortcuts::{focus, moves_slider};
+use crate::actions::scenario_request::{Route, ScenarioRequest};
 use crate::actions::user_actions::UserAction;
-use crate::actions::{focus_keeper, handover};
 use crate::base::words;
 use crate::browser::mount_page;
 use crate::opening::banners::not_loaded;
@@ -16,7 +17,6 @@ use crate::state::lab_handle::LabHandle;
 use faultline_explain::playground::{self, ControlChange, ControlRow};
 use faultline_explain::settings::SettingUnit;
 use faultline_scenario::Scenario;
-use faultline_session::saved;
 use gloo::timers::callback::Timeout;
 use std::cell::Cell;
 use std::rc::Rc;
@@ -185,8 +185,7 @@ impl Controls {
                 send.emit(lab.read(|run| making::from_now_on(run, shown, Some(row), inputs)));
             }
             Ok(ControlChange::Scenario(scenario)) if scenario.is_swarm() => {
-                let from = lab.read(|session| saved::scenario(session.timeline()));
-                spawn_local(open_swarm(control.id, from, *scenario, send.clone()));
+                spawn_local(open_swarm(control.id, *scenario, send.clone()));
             }
             Ok(ControlChange::Scenario(scenario)) => {
                 send.emit(lab.read(|run| making::replay(run, row, value, *scenario)));
@@ -274,31 +273,26 @@ pub(crate) fn add_styles() {
 }
 
 thread_local! {
-    /// The id of a slider that leads to another page, where it gets the focus again.
+    /// The id of a slider that leads to the other kind of run, where it gets the focus again.
     static LEAVING: Cell<Option<&'static str>> = const { Cell::new(None) };
 }
 
 /// Opens the link to which a slider leads, from a graph to a swarm or back.
-pub(crate) fn open_resized(slider: &'static str, from: String, to: String) -> UserAction {
+pub(crate) fn open_resized(slider: &'static str, to: String) -> UserAction {
     LEAVING.set(Some(slider));
-    handover::open_undoably(from, to)
+    UserAction::Request(ScenarioRequest { route: Route::Replay, ..ScenarioRequest::link(to) })
 }
 
 /// Loads the writer of links first, which the playground needs for nothing else.
-async fn open_swarm(
-    slider: &'static str,
-    from: Scenario,
-    to: Scenario,
-    send: Callback<UserAction>,
-) {
+async fn open_swarm(slider: &'static str, to: Scenario, send: Callback<UserAction>) {
     link_writer::load().await;
     send.emit(match link_writer::loaded().map(|writer| writer.scenario) {
-        Some(encode) => open_resized(slider, encode(&from), encode(&to)),
+        Some(encode) => open_resized(slider, encode(&to)),
         None => UserAction::Banner(Some(not_loaded())),
     });
 }
 
-/// Gives the focus back to that slider once it has been lost with the previous page.
+/// Gives the focus back to that slider once it has been lost with the run before.
 pub(crate) fn restore_focus() {
     let Some(id) = LEAVING.take() else { return };
     let document = gloo::utils::document();

@@ -50,7 +50,8 @@ struct Followed {
 }
 
 /// See [`super::PlaygroundChunk::follow`].
-pub(super) fn follow(lab: &LabHandle, epoch: u32) -> bool {
+pub(super) fn follow(lab: &LabHandle) -> bool {
+    let epoch = lab.view_version().epoch;
     let memory = lab.memory::<RefCell<Followed>>();
     // It is not borrowed meanwhile, because storing a goal may render the page.
     let mut followed = memory.take();
@@ -139,7 +140,7 @@ fn start_of(session: &Session) -> Option<Scenario> {
 impl Followed {
     fn read(&mut self, lab: &LabHandle, epoch: u32) -> bool {
         let is_pending = lab.read(|session| session.timeline().pending());
-        let version = (lab.view_version(epoch), is_pending);
+        let version = (lab.view_version(), is_pending);
         let is_due = self.version.replace(version) != Some(version)
             || (!is_pending && lab.read(|session| self.follower.is_due(session)));
         if !is_pending && self.narration.is_none() {

@@ -5,7 +5,7 @@ use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
 use crate::widgets::icons::{Icon, icon};
-use crate::widgets::shared_widgets::{scroll_to_line, write_down_button};
+use crate::widgets::shared_widgets::scroll_to_line;
 use faultline_explain::playground::{JournalIcon, JournalLine};
 use faultline_session::Command;
 use gloo::timers::callback::Timeout;
@@ -24,6 +24,7 @@ pub(super) struct Props {
     pub(super) with_reason: Option<u32>,
     /// Replays the run without the action of a line, if the reader may change it.
     pub(super) without: Option<Callback<JournalLine>>,
+    pub(super) may_write_down: bool,
     pub(super) send: Callback<UserAction>,
 }
 
@@ -32,6 +33,7 @@ impl PartialEq for Props {
     fn eq(&self, other: &Self) -> bool {
         (&self.lines, self.happened, self.current, self.with_reason, &self.send)
             == (&other.lines, other.happened, other.current, other.with_reason, &other.send)
+            && self.may_write_down == other.may_write_down
     }
 }
 
@@ -90,7 +92,12 @@ pub(super) fn Journal(props: &Props) -> Html {
                 onpointerleave={hold(None)}>
                 <ol>{ for lines.iter().enumerate().map(line) }</ol>
             </div>
-            { write_down_button(&props.send) }
+            if props.may_write_down {
+                <button type="button" class="text-button write-down"
+                    onclick={props.send.reform(|_: MouseEvent| UserAction::WriteDown)}>
+                    { words::plain("page-script-write-down") }
+                </button>
+            }
         </section>
     }
 }

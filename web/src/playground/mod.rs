@@ -21,6 +21,7 @@ mod saved_goals;
 use crate::actions::allowed::Offer;
 use crate::actions::user_actions::UserAction;
 use crate::browser::chunk::chunk;
+use crate::chrome::{Permissions, offers_playground};
 use crate::glossary::FETCH_DELAY_MS;
 use crate::state::lab_handle::LabHandle;
 use controls::Controls;
@@ -50,6 +51,7 @@ pub(crate) struct Props<'a> {
     /// What the last change of settings has changed.
     pub(crate) report: Html,
     pub(crate) options: &'a ViewOptions,
+    pub(crate) may: Permissions,
     /// The protocol of the story, tour or script from which the reader has come.
     pub(crate) carried_from: Option<&'static str>,
     pub(crate) send: &'a Callback<UserAction>,
@@ -58,8 +60,8 @@ pub(crate) struct Props<'a> {
 /// The functions of the chunk.
 pub(crate) struct PlaygroundChunk {
     prepare: fn(),
-    /// Reads the current moment of the run with this epoch. Returns whether the view has changed.
-    pub(crate) follow: fn(&LabHandle, u32) -> bool,
+    /// Reads the current moment of the run. Returns whether the view has changed.
+    pub(crate) follow: fn(&LabHandle) -> bool,
     /// The sentence for a request whose effect nothing else shows, once.
     pub(crate) take_answer: fn(&LabHandle) -> Option<String>,
     pub(crate) view: fn(&Props<'_>) -> Html,
@@ -68,7 +70,7 @@ pub(crate) struct PlaygroundChunk {
     /// Those of them that can be aimed at a node, for its menu.
     pub(crate) node_offers: fn(&LabHandle, NodeId) -> Vec<Offer>,
     /// The explanation for a story's reader, in a what-if below the journal of that.
-    pub(crate) outcome: fn(&LabHandle, &Callback<UserAction>) -> Html,
+    pub(crate) outcome: fn(&LabHandle, Permissions, &Callback<UserAction>) -> Html,
     /// The explanation as the caption of a saved picture.
     pub(crate) caption: fn(&LabHandle) -> Option<String>,
     /// The parts that a figure shows. Most figures have no playground, and load none of them.
@@ -99,17 +101,11 @@ static PLAYGROUND: PlaygroundChunk = PlaygroundChunk {
 
 chunk!(playground_panel, crate::playground::PLAYGROUND, crate::playground::PlaygroundChunk);
 
-/// The protocol of the run, if it has a playground and the options allow that.
-pub(crate) fn offered(lab: &LabHandle, options: &ViewOptions) -> Option<&'static str> {
-    let is_of_library =
-        !lab.has_program() && !lab.read(|session| session.timeline().is_prerecorded());
-    (is_of_library && options.has_playground())
-        .then(|| lab.read(|session| session.timeline().protocol()))
-}
-
 /// How much of it the run needs now; `None` while the reader follows a story.
 pub(crate) fn extent(lab: &LabHandle, options: &ViewOptions, is_in_text: bool) -> Option<Extent> {
-    offered(lab, options)?;
+    if !offers_playground(lab.kind(), options) {
+        return None;
+    }
     let needs_story = match lab.story().map(|story| story.state) {
         None => false,
         Some(StoryPhase::Left(true)) => {

@@ -7,10 +7,11 @@ use super::goals::Goals;
 use super::journal::Journal;
 use super::remedy::RemedyButton;
 use super::{Extent, Props, following, gist, origin, other_actions};
-use crate::actions::course_place::{self, offers_solver};
+use crate::actions::course_place;
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
-use crate::browser::{mount_page, page_url};
+use crate::browser::mount_page;
+use crate::chrome::Permissions;
 use crate::panel::settings;
 use crate::state::lab_handle::LabHandle;
 use crate::widgets::icons::{Icon, icon};
@@ -50,7 +51,7 @@ pub(super) fn view(props: &Props<'_>) -> Html {
         let request = work.map(|button| button.short.as_ref().unwrap_or(&button.label).clone());
         html! {
             <>
-                { view_journal(lab, send, &narration, 0) }
+                { view_journal(lab, props.may, send, &narration, 0) }
                 if options.has_tools() {
                     if following::gist(lab).is_none() {
                         <Goals goals={narration.goals.clone()} {request}
@@ -72,6 +73,7 @@ pub(super) fn view(props: &Props<'_>) -> Html {
 /// The journal from this event on.
 fn view_journal(
     lab: &LabHandle,
+    may: Permissions,
     send: &Callback<UserAction>,
     narration: &Narration,
     first: u32,
@@ -85,20 +87,21 @@ fn view_journal(
     let happened = lines.partition_point(|line| line.event < now);
     let run = lab.clone();
     let without = send.reform(move |line: JournalLine| other_actions::without(&run, &line));
-    let without = page_url::view_options().has_tools().then_some(without);
+    let without = may.edit.then_some(without);
     html! {
         <Journal {lines} {happened} {current} with_reason={narration.line_with_reason} {without}
-            send={send.clone()} />
+            may_write_down={may.write_down} send={send.clone()} />
     }
 }
 
 /// See [`super::PlaygroundChunk::outcome`].
-pub(super) fn view_outcome(lab: &LabHandle, send: &Callback<UserAction>) -> Html {
+pub(super) fn view_outcome(lab: &LabHandle, may: Permissions, send: &Callback<UserAction>) -> Html {
     // A replay has no story that it could have left.
     let replayed = lab.shows_changed_run().then_some(0);
     let what_if =
         following::shown(lab).zip(lab.read(|session| session.story().what_if_start()).or(replayed));
-    let journal = what_if.map(|((narration, _), first)| view_journal(lab, send, &narration, first));
+    let journal =
+        what_if.map(|((narration, _), first)| view_journal(lab, may, send, &narration, first));
     let dropped = other_actions::view_dropped(lab, send);
     html! { <>{ journal }{ dropped }{ view_explanation(lab, send) }</> }
 }
@@ -210,7 +213,7 @@ fn view_footer(props: &Props<'_>) -> Html {
             if has_tools && !lab.has_story() {
                 { view_start_again(props) }
             }
-            <button type="button" class="to-search" hidden={!has_tools || !offers_solver()}
+            <button type="button" class="to-search" hidden={!props.may.ask}
                 onclick={search}>
                 { words::plain("page-playground-search") }
             </button>

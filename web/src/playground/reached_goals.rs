@@ -81,7 +81,7 @@ async fn keep_line(line: &str) -> bool {
     let fields: Vec<&str> = line.split('\t').collect();
     let [goal, node, link] = fields[..] else { return true };
     let request = ScenarioRequest::link(link.to_owned());
-    let outcome = load_and_read(&request, || Box::pin(async { true })).await;
+    let outcome = load_and_read(&request).await;
     let LoadOutcome::Scenario(read) = outcome else { return false };
     let Ok(run) = *read else { return true };
     let is_loaded = load_playground(&run.protocol).await;

@@ -12,7 +12,6 @@ use crate::browser::crash_guard::{CrashGuard, has_crashed};
 use crate::browser::page_url;
 use crate::dialog::script_link::Unplayable;
 use crate::opening::local_files;
-use crate::stage::handling::VIEW_WRITER;
 use crate::state::lab_handle::LabHandle;
 use crate::widgets::frame_loop::place_playhead;
 use crate::widgets::playback_controls::PlaybackRefs;
@@ -69,7 +68,6 @@ pub(super) struct Editor {
     pub(super) notice: Option<Notice>,
     pub(super) choose: Callback<String>,
     pub(super) delete: Callback<()>,
-    write_view: Callback<&'static str>,
     /// What it has put into [`OpenEditor`].
     receive: Callback<Msg>,
 }
@@ -131,6 +129,7 @@ pub(super) fn takes(lab: &LabHandle, action: &UserAction) -> bool {
         UserAction::Do(Command::InterveneAll(inputs)) | UserAction::DoAll(inputs) => {
             Msg::Intervene(inputs.clone())
         }
+        UserAction::WriteView(view) => Msg::View(view),
         UserAction::TimeOut(node) => Msg::TimeOut(*node),
         UserAction::Do(Command::Undo) => Msg::Undo,
         UserAction::Do(Command::Redo) => Msg::Redo,
@@ -148,8 +147,6 @@ impl Component for Editor {
     fn create(ctx: &Context<Self>) -> Self {
         let receive = ctx.link().callback(|msg: Msg| msg);
         ctx.props().lab.memory::<OpenEditor>().0.replace(Some(receive.clone()));
-        let write_view = ctx.link().callback(Msg::View);
-        VIEW_WRITER.set(Some(write_view.clone()));
         let Props { text, lab, .. } = ctx.props();
         let is_reloaded = drafts::open_text().is_none();
         let kept_line = drafts::kept_line(text).filter(|_| is_reloaded);
@@ -183,7 +180,6 @@ impl Component for Editor {
             notice: None,
             choose: ctx.link().callback(Msg::Choose),
             delete: ctx.link().callback(|()| Msg::Delete),
-            write_view,
             receive,
         }
     }
@@ -271,7 +267,6 @@ impl Component for Editor {
         if own.is_some() {
             lab.memory::<Unplayable>().set(None);
         }
-        VIEW_WRITER.with_borrow_mut(|writer| drop(writer.take_if(|it| *it == self.write_view)));
     }
 }
 

@@ -11,6 +11,7 @@ use crate::actions::allowed::{Allowed, Inspection, Offer};
 use crate::actions::user_actions::{LowerView, Selection, Tool, UserAction};
 use crate::base::words;
 use crate::browser::live_region::Announcement;
+use crate::chrome::{Chrome, Guide};
 use crate::diagram::painter::Painter;
 use crate::diagram::svg_element::{add_element, set};
 use crate::state::lab_handle::{LabHandle, ViewVersion};
@@ -42,12 +43,9 @@ pub(crate) struct Props {
     pub(crate) answer: Announcement,
     pub(crate) tool: Option<Tool>,
     pub(crate) playing: bool,
-    /// Whether the diagram is the main part of the page.
-    pub(crate) is_main: bool,
+    pub(crate) chrome: Chrome,
     /// The view below the picture.
     pub(crate) lower_view: Option<LowerView>,
-    /// Whether it has a toolbar.
-    pub(crate) editable: bool,
     /// Whether the chunk is loaded.
     pub(crate) has_handling: bool,
     /// Rises when the user presses Escape, which cancels the stroke that is being drawn.
@@ -59,6 +57,16 @@ pub(crate) struct Props {
 }
 
 impl Props {
+    /// Whether the diagram is the main part of the page.
+    fn is_main(&self) -> bool {
+        !self.chrome.is_in_text && self.chrome.guide != Guide::Welcome
+    }
+
+    /// Whether what is done in the picture becomes a line of a script.
+    fn writes_lines(&self) -> bool {
+        self.chrome.guide == Guide::Script
+    }
+
     /// A recording has no tools, but is read through the menu *View*.
     fn has_only_views(&self) -> bool {
         self.allowed.inspection >= Inspection::State
@@ -175,7 +183,7 @@ impl Component for Stage {
         let early = link.map(|link| link.callback(|event: PointerEvent| Msg::Early(event.into())));
         let onclick = link.map(|link| link.callback(|event: MouseEvent| Msg::Early(event.into())));
         html! { <>
-            <div {class} role={if props.is_main { "main" } else { "region" }}
+            <div {class} role={if props.is_main() { "main" } else { "region" }}
                 aria-label={words::plain("page-stage")} onpointerdown={early.clone()}
                 onpointermove={early.clone()} onpointerup={early.clone()} onpointercancel={early}>
                 { tools::view(props, &self.slots) }

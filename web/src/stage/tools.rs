@@ -40,7 +40,7 @@ pub(super) fn view(props: &Props, slots: &Slots) -> Html {
     let has_only_views = props.has_only_views();
     html! {
         <div class={if has_only_views { "tools-area only-views" } else { "tools-area" }}
-            hidden={!props.editable && !has_only_views}>
+            hidden={!props.chrome.has_toolbar && !has_only_views}>
             <div class="tools" role="group" aria-label={words::plain("page-tools")}>
                 <div class={if props.actions.is_some() { "action-slot" } else { "request-tool" }}>
                     { actions }

@@ -4,7 +4,7 @@ use crate::actions::user_actions::Panel;
 use crate::browser::page_url::ViewOptions;
 
 /// What the reader or the address has asked the column to show.
-#[derive(Clone, Copy, PartialEq, Eq, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub(crate) struct Column {
     details: Details,
     /// The settings cover the details, which are there again afterwards.
@@ -13,7 +13,7 @@ pub(crate) struct Column {
     is_named: bool,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default, Debug)]
 enum Details {
     #[default]
     Closed,
@@ -52,12 +52,6 @@ impl Column {
             *self = self.with_details(self.is_named);
         }
         was_open
-    }
-
-    /// Closes all that the reader has opened, and shows what the address names.
-    pub(crate) fn close(&mut self) {
-        while self.go_back() {}
-        *self = self.with_details(self.is_named);
     }
 
     /// On a narrow page the details make way for another pane below the picture.

@@ -7,6 +7,7 @@ mod story;
 
 use crate::base::node_names::NodeNames;
 use crate::browser::run_chunks::loaded_figures;
+use crate::chrome::RunKind;
 use crate::diagram::geometry::Point;
 use crate::diagram::painter::Painter;
 use crate::state::memory::Memory;
@@ -18,7 +19,6 @@ use faultline_kernel::NodeId;
 use faultline_picture::Picture;
 use faultline_scenario::Scenario;
 use faultline_session::{Command, DisplayState, Session, describe, saved};
-use faultline_wasm::view_options::ViewOptions;
 use std::cell::{Cell, RefCell, RefMut};
 use std::rc::Rc;
 use yew::Callback;
@@ -26,13 +26,13 @@ use yew::Callback;
 pub(crate) use open_run::OpenRun;
 
 thread_local! {
-    static OPENED: Cell<u32> = const { Cell::new(0) };
+    static LAST_NUMBER: Cell<u32> = const { Cell::new(0) };
 }
 
-/// A number that no other run or session of this page has.
+/// A number that nothing else on this page has.
 pub(crate) fn next_number() -> u32 {
-    OPENED.set(OPENED.get().wrapping_add(1));
-    OPENED.get()
+    LAST_NUMBER.set(LAST_NUMBER.get().wrapping_add(1));
+    LAST_NUMBER.get()
 }
 
 /// Whether a command changes the run or chooses a branch, as opposed to moving within it.
@@ -46,8 +46,10 @@ pub(crate) fn is_change(command: &Command) -> bool {
 pub(crate) struct LabHandle(Rc<LabState>);
 
 struct LabState {
-    number: Cell<u32>,
-    memory: RefCell<Memory>,
+    number: u32,
+    /// Tells the session from all others of this page.
+    epoch: Cell<u32>,
+    memory: Memory,
     run: RefCell<OpenRun>,
     /// The run as it was before its settings were changed; after the way back, the changed one.
     earlier: RefCell<Option<OpenRun>>,
@@ -70,12 +72,14 @@ struct LabState {
     /// Whether it has asked for a frame in which the picture moves on.
     awaits_frame: Cell<bool>,
     after_drawing: RefCell<Option<Callback<()>>>,
+    /// The size for which the prerendered picture was drawn, until the first one has followed it.
+    opening_size: Cell<Option<[f32; 2]>>,
 }
 
 /// What a panel shows. It has to be redrawn when this changes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub(crate) struct ViewVersion {
-    /// Rises with every scenario that is opened.
+    /// Changes with the session: in another visit, with other settings, or with an edited script.
     pub(crate) epoch: u32,
     /// The revision of the session and the selection.
     pub(crate) revision: u64,
@@ -95,8 +99,9 @@ impl LabHandle {
     /// Wraps a session. There is no diagram yet.
     pub(crate) fn new(run: OpenRun) -> Self {
         Self(Rc::new(LabState {
-            number: Cell::new(next_number()),
-            memory: RefCell::default(),
+            number: next_number(),
+            epoch: Cell::new(next_number()),
+            memory: Memory::default(),
             run: RefCell::new(run),
             earlier: RefCell::new(None),
             planned: Cell::new(0),
@@ -110,17 +115,18 @@ impl LabHandle {
             painter: RefCell::new(None),
             awaits_frame: Cell::new(false),
             after_drawing: RefCell::new(None),
+            opening_size: Cell::new(None),
         }))
     }
 
     /// Tells the run from all others of this page. A change of settings keeps it.
     pub(crate) fn number(&self) -> u32 {
-        self.0.number.get()
+        self.0.number
     }
 
     /// What a part of the page remembers about this run. See [`Memory`].
     pub(crate) fn memory<T: Default + 'static>(&self) -> Rc<T> {
-        self.0.memory.borrow().get()
+        self.0.memory.get()
     }
 
     /// Reads the session.
@@ -145,10 +151,10 @@ impl LabHandle {
         })
     }
 
-    /// What there is to show now. `epoch` is the number of the scenario on this page.
-    pub(crate) fn view_version(&self, epoch: u32) -> ViewVersion {
+    /// What there is to show now.
+    pub(crate) fn view_version(&self) -> ViewVersion {
         self.read(|session| ViewVersion {
-            epoch,
+            epoch: self.0.epoch.get(),
             revision: self.0.run.borrow().revision(),
             events: session.timeline().moment().events,
             time: CoarseTime::of(session.timeline().moment().time),
@@ -176,9 +182,9 @@ impl LabHandle {
         session.apply(command).map_err(|error| error.to_string())
     }
 
-    /// Sends a command. If it lets the run play, the story plays `through` or waits for its reader.
-    pub(crate) fn go_on(&self, command: Command, through: bool) -> Result<(), String> {
-        self.session_mut().go_on(command, through)
+    /// Moves within the run. A command that changes it goes through [`Self::apply`].
+    pub(crate) fn control<R>(&self, control: impl FnOnce(&mut dyn Playable) -> R) -> R {
+        control(&mut *self.session_mut())
     }
 
     fn note_intervention(&self, command: &Command) {
@@ -200,19 +206,26 @@ impl LabHandle {
         self.0.is_readers_work.get()
     }
 
-    /// Notes that the run comes from someone else's link.
-    pub(crate) fn mark_received(&self) {
-        self.0.run.borrow_mut().mark_received();
+    /// Notes that the run comes from someone else's link, except for the actions that begin with
+    /// these events.
+    pub(crate) fn mark_received(&self, own_events: Vec<u32>) {
+        self.0.run.borrow_mut().mark_received(own_events);
     }
 
-    /// Whether someone else has made the run that was opened.
-    pub(crate) fn is_received(&self) -> bool {
-        self.0.run.borrow().display.is_received
+    /// In someone else's run, the events with which the reader's own actions begin.
+    pub(crate) fn readers_events(&self) -> Option<Vec<u32>> {
+        self.read_displayed(|session, display| display.readers_events(session.timeline()))
     }
 
-    /// Sends the commands that the view options ask for when the page opens.
-    pub(crate) fn start(&self, options: &ViewOptions, through: bool) -> Result<(), String> {
-        self.session_mut().start(options, through)
+    /// Whether it has actions that the reader has made before a reload. They cannot be undone.
+    pub(crate) fn has_opened_with_own_actions(&self) -> bool {
+        let has_story = self.telling().is_some();
+        self.read_displayed(|session, display| {
+            let run = session.timeline().opened_scenario();
+            let has_actions = run.branch != 0
+                || !has_story && run.inputs.iter().any(|input| input.after.is_some());
+            if display.is_received { !display.earlier_own_events.is_empty() } else { has_actions }
+        })
     }
 
     /// Lets a handler of the embedding interface turn a request of the host into commands.
@@ -262,26 +275,22 @@ impl LabHandle {
         self.place_node(node, self.read(|session| session.timeline().home_place(node)));
     }
 
-    /// Replaces the session by that of another scenario, and returns the run that was open.
-    pub(crate) fn replace(&self, run: OpenRun) -> Self {
-        let other = Self::new(run);
-        self.swap(&other);
-        other
+    /// Replaces the session by that of an edited script.
+    pub(crate) fn replace(&self, run: OpenRun) {
+        self.0.run.replace(run);
+        self.0.earlier.take();
+        self.0.restarts.take();
+        self.0.shows_changed.set(false);
+        self.begin_session();
     }
 
-    /// Exchanges the run, with all that can be undone in it, for one that is not shown.
-    pub(crate) fn swap(&self, other: &Self) {
-        let (own, other) = (&self.0, &other.0);
-        own.number.swap(&other.number);
-        own.memory.swap(&other.memory);
-        own.run.swap(&other.run);
-        own.earlier.swap(&other.earlier);
-        own.planned.swap(&other.planned);
-        own.restarts.swap(&other.restarts);
-        own.is_readers_work.swap(&other.is_readers_work);
-        own.keeps_story.swap(&other.keeps_story);
-        own.shows_changed.swap(&other.shows_changed);
-        own.has_change.set(false);
+    /// The parts of the page take the run for another one from now on.
+    pub(crate) fn begin_epoch(&self) {
+        self.0.epoch.set(next_number());
+    }
+
+    fn begin_session(&self) {
+        self.begin_epoch();
         self.clear_picture();
     }
 
@@ -315,7 +324,7 @@ impl LabHandle {
         self.0.restarts.take();
         self.0.has_change.set(true);
         self.0.shows_changed.set(!self.0.shows_changed.get());
-        self.clear_picture();
+        self.begin_session();
         true
     }
 
@@ -324,6 +333,16 @@ impl LabHandle {
         let earlier = self.0.earlier.borrow();
         self.read(|session| session.story().is_told())
             || earlier.as_ref().is_some_and(|run| run.session.story().is_told())
+    }
+
+    /// What the nodes follow.
+    pub(crate) fn kind(&self) -> RunKind {
+        self.read(|session| match session.timeline() {
+            run if run.has_program() => RunKind::Program,
+            run if run.is_diagram() => RunKind::Diagram,
+            run if run.is_recording() => RunKind::Recording,
+            _ => RunKind::Library,
+        })
     }
 
     /// Whether the nodes run a user's program.

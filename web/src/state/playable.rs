@@ -1,26 +1,34 @@
 //! What a run of events and a swarm have in common for the page that plays them.
 
-use crate::browser::page_url;
+use crate::base::words;
 use faultline_analysis::swarm::SwarmSession;
 use faultline_kernel::Time;
 use faultline_scenario::Error;
 use faultline_session::{Command, Session, Tempo};
 use faultline_wasm::view_options::ViewOptions;
 
-/// A session of either kind. The first six methods are its own.
+/// A session of either kind. The methods without a body are its own.
 pub(crate) trait Playable {
     fn apply(&mut self, command: Command) -> Result<(), Error>;
     fn play_through(&mut self) -> Result<(), Error>;
-    fn opening_command(&self) -> Option<Command>;
     fn rest_at_step(&mut self);
     fn turn_page(&mut self, forward: bool) -> Result<bool, Error>;
+    fn opening_command(&self) -> Option<Command>;
+    fn playing_command(&self) -> Option<Command>;
     fn playing(&self) -> bool;
+    fn plays_through(&self) -> bool;
+    fn has_ended(&self) -> bool;
+    fn protocol(&self) -> &'static str;
+    fn title(&self) -> &str;
+    fn time(&self) -> Time;
+    /// That time as the page shows it.
+    fn clock(&self) -> String;
 
-    /// Goes on or back in the story, and returns whether it has anything in that direction. With
-    /// reduced motion, the run arrives at once.
-    fn turn(&mut self, forward: bool) -> Result<bool, Error> {
+    /// Goes on or back in the story, and returns whether it has anything in that direction. The run
+    /// arrives `at_once` for a reader who wants no motion.
+    fn turn(&mut self, forward: bool, at_once: bool) -> Result<bool, Error> {
         let is_used = self.turn_page(forward)?;
-        if is_used && forward && self.playing() && page_url::view_options().reduced_motion {
+        if is_used && forward && self.playing() && at_once {
             self.turn_page(true)?;
         }
         Ok(is_used)
@@ -79,6 +87,34 @@ impl Playable for Session {
     fn playing(&self) -> bool {
         self.playback().playing()
     }
+
+    fn playing_command(&self) -> Option<Command> {
+        self.story().playing_command()
+    }
+
+    fn plays_through(&self) -> bool {
+        self.story().plays_through()
+    }
+
+    fn has_ended(&self) -> bool {
+        self.story().run_has_ended()
+    }
+
+    fn protocol(&self) -> &'static str {
+        self.timeline().protocol()
+    }
+
+    fn title(&self) -> &str {
+        self.timeline().title()
+    }
+
+    fn time(&self) -> Time {
+        self.timeline().moment().time
+    }
+
+    fn clock(&self) -> String {
+        words::clock_of(self, self.timeline().moment().time)
+    }
 }
 
 impl Playable for SwarmSession {
@@ -104,5 +140,33 @@ impl Playable for SwarmSession {
 
     fn playing(&self) -> bool {
         SwarmSession::playing(self)
+    }
+
+    fn playing_command(&self) -> Option<Command> {
+        SwarmSession::playing_command(self)
+    }
+
+    fn plays_through(&self) -> bool {
+        SwarmSession::plays_through(self)
+    }
+
+    fn has_ended(&self) -> bool {
+        self.ended()
+    }
+
+    fn protocol(&self) -> &'static str {
+        SwarmSession::protocol(self)
+    }
+
+    fn title(&self) -> &str {
+        SwarmSession::title(self)
+    }
+
+    fn time(&self) -> Time {
+        SwarmSession::time(self)
+    }
+
+    fn clock(&self) -> String {
+        words::clock(SwarmSession::time(self))
     }
 }

@@ -8,40 +8,50 @@ use faultline_scenario::Scenario;
 use faultline_session::results::story_result;
 use faultline_session::saved;
 use faultline_teaching::course::{Item, StoryResult};
-use std::cell::{Cell, RefCell};
+use std::cell::RefCell;
+use std::rc::Rc;
 
 thread_local! {
-    static RUN: RefCell<Option<LabHandle>> = const { RefCell::new(None) };
-    /// The place in a tour at which the run was opened.
-    pub(crate) static TOUR: Cell<Option<TourPlace>> = const { Cell::new(None) };
-    /// The page of a swarm lends its session to no one, so these are copies.
-    static SWARM: RefCell<Option<(Scenario, Option<StoryResult>)>> = const { RefCell::new(None) };
+    static SHOWN: RefCell<Shown> = const { RefCell::new(Shown::Events(None, None)) };
 }
 
-/// The page of a run shows this run, or none.
-pub(crate) fn set(lab: Option<LabHandle>) {
-    RUN.set(lab);
+#[derive(Clone)]
+enum Shown {
+    /// The run unless it is hidden, and the place in a tour at which it was opened.
+    Events(Option<LabHandle>, Option<TourPlace>),
+    /// A swarm lends its session to no one, so these are copies.
+    Swarm(Rc<(Scenario, Option<StoryResult>)>),
 }
 
-/// The page of a swarm shows this swarm, or is gone.
-pub(crate) fn set_swarm(swarm: Option<&SwarmSession>) {
-    if swarm.is_some() {
-        RUN.set(None);
-        TOUR.set(None);
-    }
-    SWARM.set(swarm.map(|swarm| (swarm.scenario().clone(), swarm.story_result())));
+fn shown() -> Shown {
+    SHOWN.with_borrow(Clone::clone)
+}
+
+/// The page shows this run, or none.
+pub(crate) fn set(lab: Option<LabHandle>, tour: Option<TourPlace>) {
+    SHOWN.set(Shown::Events(lab, tour));
+}
+
+/// The page shows this swarm.
+pub(crate) fn set_swarm(swarm: &SwarmSession) {
+    SHOWN.set(Shown::Swarm(Rc::new((swarm.scenario(), swarm.story_result()))));
 }
 
 /// The run, unless it is a swarm.
 pub(crate) fn lab() -> Option<LabHandle> {
-    RUN.with_borrow(Clone::clone)
+    if let Shown::Events(lab, _) = shown() { lab } else { None }
+}
+
+/// The place in a tour at which the run was opened.
+pub(crate) fn tour() -> Option<TourPlace> {
+    if let Shown::Events(_, tour) = shown() { tour } else { None }
 }
 
 /// What the reader has done in its story. In a course it has the key of the item.
 pub(crate) fn result() -> Option<StoryResult> {
-    let result = match lab() {
-        Some(lab) => lab.read(story_result::of_session),
-        None => SWARM.with_borrow(|swarm| swarm.as_ref()?.1.clone()),
+    let result = match shown() {
+        Shown::Events(lab, _) => lab?.read(story_result::of_session),
+        Shown::Swarm(copies) => copies.1.clone(),
     }?;
     let place = course_place::open();
     Some(match place.as_ref().and_then(|place| place.item.downcast_ref::<Item>()) {
@@ -52,10 +62,10 @@ pub(crate) fn result() -> Option<StoryResult> {
 
 /// Its scenario, unless it is a recording.
 pub(crate) fn scenario() -> Option<Scenario> {
-    match lab() {
-        Some(lab) => lab.read(|session| {
+    match shown() {
+        Shown::Events(lab, _) => lab?.read(|session| {
             (!session.timeline().is_recording()).then(|| saved::scenario(session.timeline()))
         }),
-        None => SWARM.with_borrow(|swarm| Some(swarm.as_ref()?.0.clone())),
+        Shown::Swarm(copies) => Some(copies.0.clone()),
     }
 }

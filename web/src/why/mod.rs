@@ -12,6 +12,7 @@ use crate::actions::user_actions::{Selection, UserAction};
 use crate::base::words;
 use crate::browser::chunk::chunk;
 use crate::browser::mount_page;
+use crate::chrome::Permissions;
 use crate::state::lab_handle::{LabHandle, ViewVersion};
 use faultline_explain::why;
 use panel::WhyPanel;
@@ -37,8 +38,7 @@ pub(crate) struct Props {
     pub(crate) question: Question,
     /// The subject of the open card.
     pub(crate) selection: Option<Selection>,
-    /// Whether the reader may change rules.
-    pub(crate) editable: bool,
+    pub(crate) may: Permissions,
     pub(crate) send: Callback<UserAction>,
 }
 

@@ -32,7 +32,7 @@ pub(super) struct PanelProps {
 
 #[component]
 pub(super) fn WhyPanel(PanelProps { page, explanation }: &PanelProps) -> Html {
-    let Props { lab, view_version, editable, send, .. } = page;
+    let Props { lab, view_version, may, send, .. } = page;
     let (panel, surface) = (use_focus_while_open(), use_node_ref());
     let shows_list = use_state_eq(|| false);
     // While the run plays, a diagram whose messages have all ended stays as it is.
@@ -79,7 +79,7 @@ pub(super) fn WhyPanel(PanelProps { page, explanation }: &PanelProps) -> Html {
                     </div>
                 </div>
                 if let Some((algorithm, is_ahead)) = (*algorithm).clone() {
-                    <Rule lab={lab.clone()} {algorithm} {is_ahead} editable={*editable}
+                    <Rule lab={lab.clone()} {algorithm} {is_ahead} may={*may}
                         send={send.clone()} />
                 } else {
                     <div class="why-half">

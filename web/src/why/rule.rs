@@ -1,9 +1,9 @@
 //! The rule that a node has applied, or the whole algorithm.
 
 use super::CodeLine;
-use crate::actions::course_place::offers_solver;
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
+use crate::chrome::Permissions;
 use crate::panel::change::making::replay_as;
 use crate::state::lab_handle::LabHandle;
 use crate::widgets::shared_widgets::scroll_to_line;
@@ -20,7 +20,7 @@ pub(super) struct RuleProps {
     pub(super) algorithm: Algorithm,
     /// Whether the node has yet to apply the marked lines.
     pub(super) is_ahead: bool,
-    pub(super) editable: bool,
+    pub(super) may: Permissions,
     pub(super) send: Callback<UserAction>,
 }
 
@@ -73,7 +73,7 @@ fn view_line(props: &RuleProps, index: usize) -> Html {
     let applied = props.algorithm.applied_lines().find(|applied| applied.line == index);
     // Where a line has other wordings, its switch is one of them.
     let switch = line.switch.as_ref().filter(|_| line.wordings.is_empty());
-    let choose = props.editable.then(|| {
+    let choose = props.may.change.then(|| {
         let (lab, line) = (props.lab.clone(), line.clone());
         props.send.reform(move |wording: Option<Wording>| {
             lab.read(|run| replay(run, why::with_wording(run, &line, wording.as_ref())))
@@ -88,10 +88,10 @@ fn view_line(props: &RuleProps, index: usize) -> Html {
             if let Some(values) = applied.and_then(|applied| applied.values.as_ref()) {
                 <p class="why-values">{ values }</p>
             }
-            if let (Some(switch), true) = (switch, props.editable) {
+            if let (Some(switch), true) = (switch, props.may.change) {
                 { view_switch(props, switch) }
             }
-            if let (Some(wording), true) = (line.chosen(), props.editable) {
+            if let (Some(wording), true) = (line.chosen(), props.may.change) {
                 { view_question(props, wording) }
             }
         </CodeLine>
@@ -111,7 +111,7 @@ fn view_question(props: &RuleProps, wording: &Wording) -> Html {
     let onclick = props.send.reform(move |_| UserAction::Ask(Some(question.clone())));
     let protocol = props.lab.read(|session| session.timeline().protocol());
     html! {
-        if offers_solver() && changes::is_offered(protocol) {
+        if props.may.ask && changes::is_offered(protocol) {
             <button type="button" class="why-link" {onclick}>
                 { words::plain("page-why-is-safe") }
             </button>

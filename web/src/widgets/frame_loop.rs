@@ -44,7 +44,7 @@ pub(crate) struct FrameLoop {
 }
 
 /// The time since the last frame, in milliseconds; zero for the first frame after a rest.
-pub(crate) fn elapsed_ms(last_frame_ms: Option<f64>, now: f64) -> f64 {
+fn elapsed_ms(last_frame_ms: Option<f64>, now: f64) -> f64 {
     last_frame_ms.map_or(0.0, |last| (now - last).clamp(0.0, FRAME_MS_MAX))
 }
 
@@ -52,6 +52,11 @@ impl FrameLoop {
     /// Makes the next frame the first one after a rest: no time passes in it.
     pub(crate) fn forget_last_frame(&mut self) {
         self.last_frame_ms = None;
+    }
+
+    /// Notes the time of a frame, and returns the milliseconds since the last one.
+    pub(crate) fn begin_frame(&mut self, now: f64) -> f64 {
+        elapsed_ms(self.last_frame_ms.replace(now), now)
     }
 
     /// Advances the run, draws the diagram and updates the clock. `follow` is called before the
@@ -65,8 +70,7 @@ impl FrameLoop {
         now: f64,
         follow: impl FnOnce() -> bool,
     ) -> FrameOutcome {
-        let elapsed = elapsed_ms(self.last_frame_ms, now);
-        let was_at_rest = self.last_frame_ms.replace(now).is_none();
+        let (was_at_rest, elapsed) = (self.last_frame_ms.is_none(), self.begin_frame(now));
         // A long seek is finished first: a step would cancel it.
         if reduced_motion
             && lab.read(|session| session.playback().playing() && !session.timeline().pending())
@@ -84,7 +88,7 @@ impl FrameLoop {
         lab.draw();
         mark_first_message(lab);
         self.update_skipping_sign(lab);
-        let changed = lab.view_version(view_version.epoch) != view_version;
+        let changed = lab.view_version() != view_version;
         let (playing, pending) =
             lab.read(|session| (session.playback().playing(), session.timeline().pending()));
         let redraw_panels =

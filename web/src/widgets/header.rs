@@ -1,11 +1,12 @@
-//! The header of every page, and the tabs above the column beside a run.
+//! The header of every page, and the sections above the column beside a run.
 
-use crate::actions::course_place::{PRACTICE_LINK, offers_solver};
+use crate::actions::course_place::PRACTICE_LINK;
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::{Dialog, UserAction};
 use crate::base::words;
 use crate::base::writing_direction::direction_of;
 use crate::browser::loader;
+use crate::chrome::Section;
 use crate::state::tours;
 use crate::widgets::icons::{Icon, icon};
 use faultline_scenario::catalogue::protocol_catalogue::start_scene;
@@ -24,15 +25,12 @@ pub(crate) struct Props {
     /// The link and the title of the concept from which the reader came.
     #[prop_or_default]
     pub(crate) concept: Option<[String; 2]>,
-    /// The tab of the run, if its protocol has both.
+    /// The current section, if the sections are offered.
     #[prop_or_default]
-    pub(crate) tab: Option<ColumnTab>,
-    /// Whether the tab *Ask* is open instead.
+    pub(crate) section: Option<Section>,
+    /// Whether *Ask* is one of them.
     #[prop_or_default]
-    pub(crate) is_asking: bool,
-    /// Whether the user may do more than watch.
-    #[prop_or_default]
-    pub(crate) editable: bool,
+    pub(crate) may_ask: bool,
     /// The script of the run, if the user may edit it.
     #[prop_or_default]
     pub(crate) script: Option<Rc<str>>,
@@ -45,31 +43,18 @@ pub(crate) struct Props {
     pub(crate) send: Callback<UserAction>,
 }
 
-/// What the column beside a run shows.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum ColumnTab {
-    Stories,
-    Playground,
-}
-
-impl ColumnTab {
-    /// The tab of a run with or without a story.
-    pub(crate) fn of(has_story: bool) -> Self {
-        if has_story { Self::Stories } else { Self::Playground }
-    }
-}
-
 /// The header.
 #[component]
 pub(crate) fn Header(props: &Props) -> Html {
     let send = &props.send;
     let protocol = props.run.as_ref().map_or("", |run| run.0);
     let opener = |class, word, sign, dialog| button(send, class, word, sign, show(dialog), false);
-    let system = |id: &&str| {
-        let is_open = *id == protocol;
-        let is_finished = is_open && props.has_finished_tour || tours::is_finished(id);
-        let to = if is_finished { library_link(id, start_scene(id)) } else { tours::link(id) };
-        link("featured of-library", &to, short_title(id), is_open)
+    let system = |id: &&'static str| {
+        let onclick = in_this_tab(send, UserAction::OpenProtocol(id));
+        html! {
+            <a class="quiet-button featured of-library" href={["#", &first_link(id)].concat()}
+                aria-current={(*id == protocol).then_some("true")} {onclick}>{ short_title(id) }</a>
+        }
     };
     let title = props.run.iter().map(|(protocol, title)| {
         html! {
@@ -79,8 +64,7 @@ pub(crate) fn Header(props: &Props) -> Html {
             </h1>
         }
     });
-    let concept =
-        props.concept.iter().map(|[to, title]| link("concept-link", to, title.clone(), false));
+    let concept = props.concept.iter().map(|[to, title]| link("concept-link", to, title.clone()));
     let (word, sign, action) = match props.run {
         Some(_) => ("page-share", Icon::Link, show(Dialog::Share)),
         None => ("page-playground", Icon::Play, UserAction::OpenPlayground),
@@ -98,17 +82,16 @@ pub(crate) fn Header(props: &Props) -> Html {
                 <a class="brand" href={leads_home.then_some("#")}>{ words::plain("page-brand") }</a>
                 <>{ for FEATURED.iter().map(system) }</>
                 { opener("systems-button of-library", "page-all-systems", more, Dialog::Systems) }
-                { link("map-link", "map", words::plain("page-map"), false) }
+                { link("map-link", "map", words::plain("page-map")) }
                 <div class="header-title">{ for title.chain(concept) }</div>
                 { edit.unwrap_or_default() }
-                { link("practise-link of-library", PRACTICE_LINK, words::plain("page-practise"),
-                    false) }
+                { link("practise-link of-library", PRACTICE_LINK, words::plain("page-practise")) }
                 { opener("create-button of-library", "page-create", more, Dialog::Create) }
                 { opener("palette-button", "page-find", Some(Icon::Find), Dialog::CommandPalette) }
                 { button(send, "header-action", word, Some(sign), action, false) }
                 { opener("menu-button", "page-menu", Some(Icon::Menu), Dialog::Menu) }
             </header>
-            { props.tab.map(|tab| view_tabs(props, protocol, tab)).unwrap_or_default() }
+            { props.section.map(|current| view_sections(props, protocol, current)) }
         </>
     }
 }
@@ -118,19 +101,41 @@ pub(crate) fn short_title(protocol: &str) -> String {
     words::plain(&[protocol, "-short-title"].concat())
 }
 
-fn view_tabs(props: &Props, protocol: &str, of_run: ColumnTab) -> Html {
-    let Props { send, is_asking, editable, .. } = props;
-    let is_open = |tab| tab == of_run && !is_asking;
-    let ask = UserAction::Ask(Some(String::new()));
+/// The link with which a reader begins a featured protocol: its tour, until that is finished.
+pub(crate) fn first_link(protocol: &str) -> String {
+    if tours::is_finished(protocol) {
+        library_link(protocol, start_scene(protocol))
+    } else {
+        tours::link(protocol)
+    }
+}
+
+/// Makes a link send an action, unless the reader opens it in another tab or window.
+pub(crate) fn in_this_tab(send: &Callback<UserAction>, action: UserAction) -> Callback<MouseEvent> {
+    let send = send.clone();
+    Callback::from(move |event: MouseEvent| {
+        if !(event.ctrl_key() || event.meta_key() || event.shift_key()) {
+            event.prevent_default();
+            send.emit(action.clone());
+        }
+    })
+}
+
+fn view_sections(props: &Props, protocol: &str, current: Section) -> Html {
+    let section = |section, class, word, sign, action| {
+        button(&props.send, class, word, sign, action, section == current)
+    };
     html! {
         <nav class="column-tabs" aria-label={protocol_title(protocol)}>
+            if current == Section::Tour || tours::of_system(protocol).next().is_some() {
+                { section(Section::Tour, "of-library", "page-tour", None, UserAction::OpenTour) }
+            }
             // Once it is open, it offers the other stories.
-            { button(send, "of-library", "page-library", Some(Icon::Chevron),
-                UserAction::OpenStories, is_open(ColumnTab::Stories)) }
-            { button(send, "", "page-playground", None, UserAction::OpenPlayground,
-                is_open(ColumnTab::Playground)) }
-            if *editable && offers_solver() {
-                { button(send, "", "page-ask", None, ask, *is_asking) }
+            { section(Section::Stories, "of-library stories-button", "page-library",
+                Some(Icon::Chevron), UserAction::OpenStories) }
+            { section(Section::Playground, "", "page-playground", None, UserAction::OpenPlayground) }
+            if props.may_ask {
+                { section(Section::Ask, "", "page-ask", None, UserAction::Ask(Some(String::new()))) }
             }
         </nav>
     }
@@ -140,10 +145,9 @@ fn show(dialog: Dialog) -> UserAction {
     UserAction::ShowDialog(Some(dialog))
 }
 
-fn link(class: &'static str, fragment: &str, name: String, is_current: bool) -> Html {
+fn link(class: &'static str, fragment: &str, name: String) -> Html {
     html! {
-        <a class={classes!("quiet-button", class)} href={["#", fragment].concat()}
-            aria-current={is_current.then_some("true")}>{ name }</a>
+        <a class={classes!("quiet-button", class)} href={["#", fragment].concat()}>{ name }</a>
     }
 }
 

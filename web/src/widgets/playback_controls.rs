@@ -1,6 +1,5 @@
 //! The playback controls: play, step, speed, clock, timeline, branches and undo.
 
-use crate::actions::handover;
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
 use crate::state::lab_handle::{LabHandle, ViewVersion};
@@ -87,6 +86,8 @@ pub(crate) struct Props {
     pub(crate) view_version: ViewVersion,
     pub(crate) playing: bool,
     pub(crate) editable: bool,
+    /// Whether *Undo* leads to a run that this one has replaced.
+    pub(crate) can_undo_visit: bool,
     /// Whether the run is within a text. Then its bar is not the footer of the page.
     pub(crate) in_text: bool,
     pub(crate) playback_refs: PlaybackRefs,
@@ -99,7 +100,7 @@ pub(crate) fn PlaybackControls(props: &Props) -> Html {
     let button = |sign, name, class, command| {
         round_button(&props.send, sign, name, class, Some(UserAction::Do(command)))
     };
-    let undo = [props.lab.can_undo() || handover::can_undo(), props.lab.can_redo()];
+    let undo = [props.lab.can_undo() || props.can_undo_visit, props.lab.can_redo()];
     let steps = html! {
         <>
             { button(Icon::StepBack, "page-step-back", "", Command::StepBack) }

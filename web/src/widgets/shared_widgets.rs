@@ -1,10 +1,8 @@
 //! Parts that the page of a run and the page of a swarm have in common.
 
-use crate::actions::course_place::offers_writing;
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
-use crate::browser::page_url;
 use crate::widgets::icons::{Icon, icon};
 use faultline_scenario::catalogue::protocol_catalogue::start_scene;
 use faultline_sim::MarkLevel;
@@ -36,18 +34,6 @@ pub(crate) fn playground_button(
 /// The action that opens the playground of a protocol.
 pub(crate) fn open_playground(protocol: &str) -> UserAction {
     UserAction::Request(ScenarioRequest::library(protocol, start_scene(protocol)))
-}
-
-/// The button that opens the run in the editor of scripts, if that is offered.
-pub(crate) fn write_down_button(send: &Callback<UserAction>) -> Html {
-    html! {
-        if offers_writing(&page_url::view_options()) {
-            <button type="button" class="text-button write-down"
-                onclick={send.reform(|_: MouseEvent| UserAction::WriteDown)}>
-                { words::plain("page-script-write-down") }
-            </button>
-        }
-    }
 }
 
 /// A button with a list that drops from it while the run goes on. `keyboard_shortcuts` closes it.

@@ -1,7 +1,7 @@
 //! One practice variant, with feedback at once and as many tries as the student likes.
 
 use super::{Page, Variant, kind_link};
-use crate::actions::course_place::offers_solver;
+use crate::actions::course_place;
 use crate::actions::scenario_request::{Route, ScenarioRequest};
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
@@ -74,7 +74,7 @@ pub(super) fn Practice(Props { variant, send }: &Props) -> Html {
 /// Leads to the tab *Ask* with the state that the problem gives, if there are questions about it.
 fn view_ask_button(variant: &Variant, send: &Callback<UserAction>) -> Html {
     let has_state = !variant.problem.solution.disks.is_empty();
-    if !has_state || Question::of(variant.kind.protocol).is_empty() || !offers_solver() {
+    if !has_state || Question::of(variant.kind.protocol).is_empty() || course_place::is_graded() {
         return Html::default();
     }
     let Variant { kind, problem, .. } = variant.clone();

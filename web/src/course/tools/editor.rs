@@ -8,7 +8,6 @@ use super::assignment::FormEvent;
 use super::own_stories::OwnStories;
 use super::tour_choice::overlap;
 use super::{Draft, Given};
-use crate::actions::course_place;
 use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
@@ -202,9 +201,7 @@ impl Editor {
             (self.draft.id, self.is_copy) = (Shelf::new_id(), true);
             let screen = Screen::Editor(Rc::new(self.draft.clone()));
             let place = ReachedScreen { screen, notice: None, is_by_host: false }.into_place();
-            course_place::enter(Some(&place));
-            // The page writes the new address.
-            send.emit(UserAction::Redraw);
+            send.emit(UserAction::MoveInCourse(place));
         }
         let text = self.draft.entry.text_now();
         Shelf::Own.write(&self.draft.id, &text);

@@ -51,7 +51,7 @@ pub(super) struct Draft {
 
 /// Keeps the run that is shown for the editor, unless it belongs to a course or a tour.
 pub(super) fn remember_open_run() {
-    let stands_alone = course_place::open().is_none() && shown_run::TOUR.get().is_none();
+    let stands_alone = course_place::open().is_none() && shown_run::tour().is_none();
     if let Some(scenario) = stands_alone.then(shown_run::scenario).flatten() {
         OPEN_RUN.set(Some(scenario));
     }

@@ -147,7 +147,7 @@ fn concept_of(link: &str) -> Result<Item, String> {
 
 /// Loads what a scenario needs to be read, and reads it. A swarm is not shown here.
 async fn read(request: &ScenarioRequest) -> Result<Scenario, String> {
-    match load_and_read(request, || Box::pin(async { true })).await {
+    match load_and_read(request).await {
         LoadOutcome::Scenario(scenario) => *scenario,
         LoadOutcome::Unavailable | LoadOutcome::Superseded => {
             Err(words::plain("page-course-offline"))

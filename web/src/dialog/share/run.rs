@@ -2,7 +2,6 @@
 
 use super::FormProps;
 use super::subject::ShareAs;
-use crate::actions::course_place::offers_writing;
 use crate::actions::tour_place::TourPlace;
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
@@ -154,7 +153,7 @@ impl Run {
     fn can_be_written(&self) -> bool {
         self.lab().is_some_and(|lab| {
             !lab.has_program() && !lab.read(|session| session.timeline().is_prerecorded())
-        }) && offers_writing(&page_url::view_options())
+        }) && page_url::view_options().has_tools()
     }
 
     /// Its script, unless the run has been changed since that was played.

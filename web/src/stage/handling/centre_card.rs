@@ -90,7 +90,7 @@ fn cut_or_reconnect(stage: &Props, centre: &DataCentre) -> Offer {
 }
 
 fn may_move(stage: &Props) -> bool {
-    stage.editable && stage.allowed.permits.is_none()
+    stage.chrome.has_toolbar && stage.allowed.permits.is_none()
 }
 
 /// The data centres into which a node may be dragged, each with its number.
@@ -111,7 +111,7 @@ pub(super) fn drop_into(stage: &Props, node: NodeId, number: usize) {
 /// The buttons that move a node to each other data centre, or to a new one.
 pub(super) fn moves_of(stage: &Props, node: NodeId) -> Html {
     let all = stage.lab.read(data_centres::list);
-    let is_off_topic = all.is_empty() && stage.lab.has_story() && !super::is_in_editor();
+    let is_off_topic = all.is_empty() && stage.lab.has_story() && !stage.writes_lines();
     if !may_move(stage) || is_off_topic {
         return Html::default();
     }

@@ -220,7 +220,9 @@ fn elsewhere(stage: &Props, mark: Option<Subject>) -> UserAction {
         _ if stage.menu.is_some() => UserAction::CloseMenu,
         _ if !can_inspect(stage) => stage.allowed.refusal(),
         // Such a wall has no button, so the menu of a link across it offers to heal it.
-        Some(Subject::Partition) if !stage.editable && stage.allowed.has("heal", None) => {
+        Some(Subject::Partition)
+            if !stage.chrome.has_toolbar && stage.allowed.has("heal", None) =>
+        {
             let wall =
                 stage.lab.with_painter(|it| Some(heal_buttons(&it.picture).first()?.between));
             UserAction::Select(wall.flatten().map(|[one, other]| Selection::Link(one, other)))

@@ -285,7 +285,7 @@ impl HandlingProps {
     pub(super) fn finger_draws(&self) -> bool {
         let (stage, allowed) = (&self.stage, &self.stage.allowed);
         let is_figure = allowed.inspection == Inspection::Causes && allowed.permits.is_some();
-        let lacks_tool = (is_figure || !stage.editable) && self.can_cut();
+        let lacks_tool = (is_figure || !stage.chrome.has_toolbar) && self.can_cut();
         allowed.asks_for(&strokes::KINDS)
             || (lacks_tool || stage.actions.is_some()) && self.is_alone()
     }
@@ -293,7 +293,7 @@ impl HandlingProps {
     /// Answers a stroke that was neither drawn nor had anything to pan.
     fn answer_swipe(&self) {
         let stage = &self.stage;
-        let has_tool = stage.editable
+        let has_tool = stage.chrome.has_toolbar
             && self.can_cut()
             && (stage.allowed.permits.is_none() || self.is_alone());
         let use_tool = || UserAction::Say(words::plain("page-answer-swipe"));

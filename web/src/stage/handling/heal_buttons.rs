@@ -34,7 +34,7 @@ impl HealButtons {
         let is_asked =
             allowed.asks_for(&["heal"]) || wanted.len() > 1 && allowed.asks_for(&["cut"]);
         let can_heal =
-            stage.editable || is_asked || allowed.is_what_if && allowed.has("heal", None);
+            stage.chrome.has_toolbar || is_asked || allowed.is_what_if && allowed.has("heal", None);
         wanted.retain(|button| {
             can_heal && distance_to_rect(button.space.centre(), viewport.in_sight()) <= 0.0
         });

@@ -94,7 +94,7 @@ fn further_items(stage: &Props, subject: Selection, event: Option<u32>) -> Vec<I
     let send = |action| Choice::Send(vec![action]);
     match subject {
         Selection::Node(node) => {
-            if super::is_in_editor() {
+            if stage.writes_lines() {
                 add("page-script-rename", send(UserAction::Rename(node)));
             }
             if allowed.permits.is_none()

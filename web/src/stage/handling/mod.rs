@@ -61,17 +61,6 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-thread_local! {
-    /// Gets the view that is chosen in the menu, while the text of a script decides the view.
-    pub(crate) static VIEW_WRITER: RefCell<Option<Callback<&'static str>>> =
-        const { RefCell::new(None) };
-}
-
-/// Whether the picture is that of the editor of scripts.
-pub(crate) fn is_in_editor() -> bool {
-    VIEW_WRITER.with_borrow(Option::is_some)
-}
-
 /// The function that the stage calls once it is loaded.
 pub(crate) struct HandlingChunk {
     pub(super) view: fn(HandlingProps) -> Html,
@@ -243,7 +232,7 @@ impl Component for Handling {
             slot.cast().map(|slot| create_portal(content, slot)).unwrap_or_default()
         };
         let mut controls = self.view_menu(ctx);
-        if stage.editable {
+        if stage.chrome.has_toolbar {
             let inboxes = html! {
                 <Inboxes lab={stage.lab.clone()} view_version={stage.view_version}
                     selection={stage.selection} capacity={self.inbox_capacity}

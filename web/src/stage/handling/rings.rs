@@ -113,7 +113,7 @@ fn preview(painter: &Painter, effect: &StrokeEffect) -> Vec<Description> {
 fn offered_links(stage: &Props, painter: &Painter) -> Vec<(Subject, Vec<Point>)> {
     let (picture, outlines) = (&painter.picture, &painter.outlines);
     let Some(Selection::Node(node)) = stage.menu else { return Vec::new() };
-    if !stage.editable || outlines.len() > OFFERED_NODES_MAX || picture.has_lanes {
+    if !stage.chrome.has_toolbar || outlines.len() > OFFERED_NODES_MAX || picture.has_lanes {
         return Vec::new();
     }
     let (scene, drawn) = (

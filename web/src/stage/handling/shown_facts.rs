@@ -58,12 +58,12 @@ impl ShownFacts {
 
     /// Reads the facts if the card has another subject, or the run has changed.
     pub(super) fn follow(&mut self, ctx: &Context<Handling>) {
-        let Props { lab, menu, view_version, .. } = &ctx.props().stage;
+        let Props { lab, menu, .. } = &ctx.props().stage;
         if menu.is_some() {
             self.load(ctx);
         }
         let subject = if self.is_loaded == Some(true) { *menu } else { None };
-        let wanted = subject.map(|subject| (subject, lab.view_version(view_version.epoch)));
+        let wanted = subject.map(|subject| (subject, lab.view_version()));
         if std::mem::replace(&mut self.read_for, wanted) == wanted {
             return;
         }

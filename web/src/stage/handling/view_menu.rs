@@ -1,8 +1,7 @@
 //! The menu *View*: the protocol's pictures, the views below them, the details, and the zoom.
 
-use super::{Handling, VIEW_WRITER, closest, zoom};
+use super::{Handling, closest, zoom};
 use crate::actions::allowed::Inspection;
-use crate::actions::course_place::offers_solver;
 use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::{LowerView, Panel, UserAction};
 use crate::base::words;
@@ -27,6 +26,7 @@ impl Handling {
         let (views, shown) = lab.read(|session| {
             (describe::views(session.timeline()), session.story().view_id().to_owned())
         });
+        let writes_lines = ctx.props().stage.writes_lines();
         let sequence = (SEQUENCE_VIEW, words::plain("page-view-sequence"));
         let name = match views.iter().chain([&sequence]).find(|(id, _)| *id == shown) {
             Some((_, view)) => words::say("page-view-named", &[("view", view.as_str().into())]),
@@ -36,7 +36,11 @@ impl Handling {
             let (lab, send) = (lab.clone(), send.clone());
             let onclick = move |event: MouseEvent| {
                 close(&event);
-                spawn_local(show(lab.clone(), send.clone(), id));
+                if writes_lines {
+                    send.emit(UserAction::WriteView(id));
+                } else {
+                    spawn_local(show(lab.clone(), send.clone(), id));
+                }
             };
             html! {
                 <button type="button" aria-current={(id == shown).then_some("true")} {onclick}>
@@ -90,7 +94,7 @@ fn view_others(stage: &Props, pictures: &[(&str, String)]) -> Html {
     let has_picture = |id: &str| pictures.iter().any(|(own, _)| *own == id);
     let is_simulated = !lab.read(|session| session.timeline().is_prerecorded());
     let is_of_library = is_simulated && !lab.has_program();
-    let compares = is_simulated && stage.editable && offers_solver();
+    let compares = is_simulated && stage.chrome.has_toolbar && stage.chrome.may.ask;
     // Each is left out where a picture, the sequence diagram or *Compare* has the same.
     let lower_views = [
         (LowerView::SpaceTime, "page-space-time", pictures.len() < 2),
@@ -134,9 +138,6 @@ pub(super) fn close(event: &MouseEvent) {
 
 /// Shows a view, once the code of its figure is loaded.
 async fn show(lab: LabHandle, send: Callback<UserAction>, id: &'static str) {
-    if let Some(writer) = VIEW_WRITER.with_borrow(Clone::clone) {
-        return writer.emit(id);
-    }
     let protocol = lab.read(|session| session.timeline().protocol());
     let is_ready = match id {
         "" => true,

@@ -67,7 +67,7 @@ impl HandlingProps {
     /// Whether there is nothing around the page that could be scrolled.
     pub(super) fn is_alone(&self) -> bool {
         let window = gloo::utils::window();
-        self.stage.is_main && window.top().is_ok_and(|top| top.as_ref() == Some(&window))
+        self.stage.is_main() && window.top().is_ok_and(|top| top.as_ref() == Some(&window))
     }
 }
 

@@ -1,7 +1,7 @@
 //! Draws the moment that is shown, with the painter of the diagram.
 
 use super::LabHandle;
-use crate::browser::{clock, mount_page, page_url};
+use crate::browser::{clock, page_url};
 use crate::diagram::geometry::Point;
 use crate::diagram::painter::Painter;
 use std::rc::Rc;
@@ -23,6 +23,20 @@ impl LabHandle {
         *self.0.painter.borrow_mut() = painter;
     }
 
+    /// Takes over the diagram of the run that was shown until now.
+    pub(crate) fn take_stage_from(&self, earlier: &Self) {
+        self.0.painter.swap(&earlier.0.painter);
+        self.0.after_drawing.swap(&earlier.0.after_drawing);
+        self.0.pace.swap(&earlier.0.pace);
+        self.0.is_catching.swap(&earlier.0.is_catching);
+        self.clear_picture();
+    }
+
+    /// Lets the first picture move on from one that was drawn for a stage of this size.
+    pub(crate) fn start_from_size(&self, size: [f32; 2]) {
+        self.0.opening_size.set(Some(size));
+    }
+
     /// Uses the painter, if there is a diagram.
     pub(crate) fn with_painter<R>(&self, use_painter: impl FnOnce(&mut Painter) -> R) -> Option<R> {
         self.0.painter.borrow_mut().as_mut().map(use_painter)
@@ -42,7 +56,7 @@ impl LabHandle {
     pub(crate) fn draw(&self) {
         let is_moving = self.with_painter(|painter| {
             // The prerendered opening was drawn for a stage of another size.
-            if let Some([width, height]) = mount_page::take_opening_size() {
+            if let Some([width, height]) = self.0.opening_size.take() {
                 let seen = self.picture(Point::new(width, height));
                 painter.animator.start_from(seen, painter.viewport.size);
             }

@@ -17,8 +17,10 @@ impl OpenRun {
         Self { session, display: DisplayState::default(), selections: 0 }
     }
 
-    /// Notes that the run comes from someone else's link.
-    pub(crate) fn mark_received(&mut self) {
+    /// Notes that the run comes from someone else's link, except for the actions that begin with
+    /// these events.
+    pub(crate) fn mark_received(&mut self, own_events: Vec<u32>) {
+        self.display.earlier_own_events = own_events;
         self.display.mark_received(self.session.timeline());
     }
 

@@ -126,7 +126,7 @@ impl LabHandle {
             done.remove(oldest.unwrap_or(0));
         }
         done.push(Restart { became_earlier, displaced, planned, showed_changed });
-        self.clear_picture();
+        self.begin_session();
     }
 
     fn undo_restart(&self) -> Option<()> {
@@ -136,7 +136,7 @@ impl LabHandle {
         restarts.undone.push(state.run.replace(before?));
         state.planned.set(planned);
         state.shows_changed.set(showed_changed);
-        self.clear_picture();
+        self.begin_session();
         Some(())
     }
 }

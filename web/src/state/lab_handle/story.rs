@@ -39,11 +39,6 @@ impl LabHandle {
         self.session_mut().resume(bookmark);
     }
 
-    /// Goes on or back in the story. Returns whether it has anything in that direction.
-    pub(crate) fn turn_page(&self, forward: bool) -> Result<bool, Error> {
-        self.session_mut().turn(forward)
-    }
-
     /// See [`moves::perform`].
     pub(crate) fn perform(&self, inputs: &[Input]) -> Option<Reaction> {
         moves::perform(&mut self.session_mut(), inputs)
@@ -52,11 +47,6 @@ impl LabHandle {
     /// See [`open_task::slide`].
     pub(crate) fn slide(&self, value: u64) -> Result<(), Error> {
         open_task::slide(&mut self.session_mut(), value)
-    }
-
-    /// See `Session::rest_at_step`.
-    pub(crate) fn rest_at_step(&self) {
-        self.session_mut().rest_at_step();
     }
 
     /// Sets whether a story has only its captions, and so does not slow down for each event.

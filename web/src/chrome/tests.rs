@@ -1,0 +1,185 @@
+use super::*;
+use crate::actions::concepts_page::ConceptsPage;
+use crate::actions::scenario_request::ScenarioRequest;
+use crate::actions::tour_place::TourPlace;
+use crate::actions::user_actions::{Dialog, Panel, Tool, UserAction};
+use faultline_scenario::Input;
+use faultline_session::Command;
+
+const STORY: RunFacts = RunFacts {
+    kind: RunKind::Library,
+    has_story: true,
+    is_in_playground: false,
+    is_example: false,
+};
+const PLAYGROUND: RunFacts = RunFacts { has_story: false, is_in_playground: true, ..STORY };
+const TOUR: Mode = Mode::Tour(TourPlace {
+    id: "raft",
+    protocol: "raft",
+    script: 0,
+    step: 0,
+    is_one_chapter: false,
+});
+
+fn ask(question: &str) -> Mode {
+    Mode::Run.with_question(Some(question.to_owned()))
+}
+
+fn of_kind(kind: RunKind) -> RunFacts {
+    RunFacts { kind, ..RunFacts::default() }
+}
+
+/// Every mode with a run that it can have.
+fn pages() -> Vec<(Mode, RunFacts)> {
+    vec![
+        (Mode::First, RunFacts::default()),
+        (Mode::Run, STORY),
+        (Mode::Run, PLAYGROUND),
+        (Mode::Run, RunFacts { kind: RunKind::Swarm, ..PLAYGROUND }),
+        (Mode::Run, of_kind(RunKind::Program)),
+        (Mode::Run, of_kind(RunKind::Recording)),
+        (Mode::Run, of_kind(RunKind::Diagram)),
+        (TOUR, STORY),
+        (Mode::Script("raft".into()), STORY),
+        (ask("break"), PLAYGROUND),
+        (ask("compare"), PLAYGROUND),
+        (Mode::Place(ConceptsPage::Map), STORY),
+        (
+            Mode::Place(ConceptsPage::Example("quorum".into())),
+            RunFacts { is_example: true, ..STORY },
+        ),
+    ]
+}
+
+fn with_query(mode: &Mode, run: RunFacts, query: &str, host: Host) -> Chrome {
+    let address = &ViewOptions::parse(query, false);
+    let options = Options { address, is_in_course: false, is_graded: false };
+    chrome(mode, run, options, host, SizeClass::Wide)
+}
+
+fn on_page(mode: &Mode, run: RunFacts) -> Chrome {
+    with_query(mode, run, "", Host::Page)
+}
+
+#[test]
+fn each_section_has_its_own_guide() {
+    for (mode, run, section, guide) in [
+        (TOUR, STORY, Section::Tour, Guide::Tour),
+        (Mode::Run, STORY, Section::Stories, Guide::Story),
+        (Mode::Run, PLAYGROUND, Section::Playground, Guide::Playground),
+        (
+            Mode::Run,
+            RunFacts { has_story: true, ..PLAYGROUND },
+            Section::Playground,
+            Guide::Playground,
+        ),
+        (ask("break"), STORY, Section::Ask, Guide::Silent),
+        (ask("compare"), PLAYGROUND, Section::Playground, Guide::Playground),
+    ] {
+        let chrome = on_page(&mode, run);
+        assert_eq!((chrome.section, chrome.guide), (Some(section), guide), "{mode:?}");
+    }
+}
+
+#[test]
+fn a_swarm_has_the_same_parts_as_a_graph() {
+    for run in [STORY, PLAYGROUND] {
+        for host in [Host::Page, Host::Frame, Host::Figure, Host::Present] {
+            let swarm = with_query(&Mode::Run, RunFacts { kind: RunKind::Swarm, ..run }, "", host);
+            let graph = with_query(&Mode::Run, run, "", host);
+            assert_eq!(swarm, Chrome { subject: Subject::Swarm, ..graph });
+        }
+    }
+}
+
+#[test]
+fn graded_homework_withholds_the_same_in_every_mode_and_host() {
+    let revealing = [
+        UserAction::ShowDialog(Some(Dialog::Share)),
+        UserAction::WriteDown,
+        UserAction::ask_if_it_breaks(),
+        UserAction::compare(),
+        UserAction::TurnPage(true),
+        UserAction::TurnStory(true),
+    ];
+    let address = &ViewOptions::parse("", false);
+    for (mode, run) in pages() {
+        for host in [Host::Page, Host::Frame, Host::Figure, Host::Present] {
+            for is_graded in [false, true] {
+                let options = Options { address, is_in_course: false, is_graded };
+                let may = chrome(&mode, run, options, host, SizeClass::Narrow).may;
+                assert!(revealing.iter().all(|it| may.withhold(it, true) == is_graded), "{mode:?}");
+                assert!(!is_graded || !(may.ask || may.write_down || may.edit_script), "{mode:?}");
+                assert!(!may.withhold(&UserAction::TurnStory(true), false));
+                assert!(!may.withhold(&UserAction::TurnStory(false), true));
+            }
+        }
+    }
+}
+
+#[test]
+fn a_page_that_is_only_for_watching_allows_no_change_of_the_run() {
+    let changes = [
+        UserAction::Do(Command::Intervene(Input::Heal)),
+        UserAction::Do(Command::Undo),
+        UserAction::Do(Command::Redo),
+        UserAction::DoAll(vec![Input::Heal]),
+        UserAction::WriteDown,
+        UserAction::PickTool(Some(Tool::Crash)),
+        UserAction::ShowDialog(Some(Dialog::Partition)),
+        UserAction::ShowPanel(Some(Panel::Settings)),
+        UserAction::Request(ScenarioRequest::file(String::new())),
+    ];
+    let harmless = [
+        UserAction::Do(Command::StepBack),
+        UserAction::PlayOrPause,
+        UserAction::ShowDialog(Some(Dialog::Share)),
+    ];
+    for (mode, run) in pages() {
+        for query in ["", "edit=0", "controls=play", "controls=none"] {
+            let Chrome { may, has_toolbar, is_in_text, .. } =
+                with_query(&mode, run, query, Host::Page);
+            assert!(changes.iter().all(|action| may.allow(action) == query.is_empty()), "{query}");
+            assert!(harmless.iter().all(|action| may.allow(action)), "{query}");
+            let palette = UserAction::ShowDialog(Some(Dialog::CommandPalette));
+            assert_eq!(may.allow(&palette), !query.starts_with("controls"));
+            assert!(query.is_empty() || is_in_text || !has_toolbar, "{query} in {mode:?}");
+        }
+    }
+}
+
+#[test]
+fn what_was_recorded_or_drawn_cannot_take_another_course() {
+    for kind in [RunKind::Recording, RunKind::Diagram] {
+        let chrome = on_page(&Mode::Run, of_kind(kind));
+        assert!(chrome.may.edit && !chrome.may.change && !chrome.has_toolbar);
+        assert_eq!(chrome.section, None);
+    }
+}
+
+#[test]
+fn a_presentation_has_only_a_caption_unless_it_shows_an_editor() {
+    let guide = |mode: &Mode, run| with_query(mode, run, "", Host::Present).guide;
+    for run in [STORY, PLAYGROUND, of_kind(RunKind::Recording)] {
+        assert_eq!(guide(&Mode::Run, run), Guide::Caption);
+    }
+    assert_eq!(guide(&Mode::Run, of_kind(RunKind::Program)), Guide::Story);
+    assert_eq!(guide(&Mode::Run, of_kind(RunKind::Diagram)), Guide::Silent);
+    assert_eq!(guide(&Mode::Script("raft".into()), STORY), Guide::Script);
+    let figure = with_query(&Mode::Run, of_kind(RunKind::Program), "figure=1", Host::Figure);
+    assert_eq!((figure.guide, figure.header), (Guide::Caption, Header::Hidden));
+}
+
+#[test]
+fn a_comparison_hides_the_guide_only_where_both_do_not_fit() {
+    for (query, size, hides) in [
+        ("", SizeClass::Wide, false),
+        ("", SizeClass::Narrow, true),
+        ("embed=1", SizeClass::Wide, true),
+    ] {
+        let address = &ViewOptions::parse(query, false);
+        let options = Options { address, is_in_course: false, is_graded: false };
+        let hides_guide = |mode| chrome(&mode, PLAYGROUND, options, Host::Page, size).hides_guide;
+        assert_eq!([hides_guide(ask("compare")), hides_guide(Mode::Run)], [hides, false]);
+    }
+}
