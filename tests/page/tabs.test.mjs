@@ -178,7 +178,7 @@ test("a protocol's name resumes its last visit as it was left, also after a relo
 });
 
 test("Back restores a text's position and folds, and the step of a trace", async (t) => {
-  const user = await SCREENS.playground(t);
+  const user = await open(t, PLAYGROUND, { viewport: { width: 1280, height: 500 } });
   const { page } = user;
   await user.dropFile(await readFile(new URL("../../examples/order.log", import.meta.url), "utf8"));
   await page.locator(".playground").waitFor({ state: "detached" });
