@@ -59,7 +59,8 @@ test("from the first page to the map, to a concept, into its playground, and bac
   await page.goBack();
   await heading(page, /^Raft·/).waitFor();
   await page.goBack();
-  await caption(page).waitFor();
+  await page.locator(".with-concept .story").waitFor();
+  assert.equal(await caption(page).count(), 0, "the example is as it was left");
   await page.goBack();
   await link(page, "See it run").waitFor();
   await page.goBack();

@@ -22,7 +22,7 @@ test("a question gets five answers, and its reader sees marks but no HTML", asyn
   await reader.dropFile(JSON.stringify({ ...run, steps }));
   const step = reader.page.locator("[aria-current=step]");
   await step.locator("em").getByRole("button", { name: "majority" }).waitFor();
-  assert.equal(await step.locator("> p").innerText(),
+  assert.equal(await step.locator(".caption-text").innerText(),
     "No majority yet: 2*3*4, n1>* and a_b_c.\n<b>Not bold</b>, n4 <i>.");
   assert.deepEqual(await step.locator("code").allInnerTexts(), ["n4 <i>", "third"]);
   const answers = step.getByRole("group", { name: "What comes next?" }).getByRole("button");

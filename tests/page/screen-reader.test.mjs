@@ -96,7 +96,7 @@ for (const [width, height] of [[1280, 800], ...atNight([640, 400], [390, 844])])
       assert.ok(await main.evaluate((it) => it.matches(":focus")), `the focus in step ${steps}`);
       await keyboard.press("Enter");
       await stop();
-      await assertHeard(page, step.locator("> p"));
+      await assertHeard(page, step.locator(".caption-text"));
       steps += 1;
       if (!(await answers.count())) continue;
       await assertHeard(page, step.locator(".question-text"));
@@ -115,7 +115,7 @@ for (const [width, height] of [[1280, 800], ...atNight([640, 400], [390, 844])])
     await page.getByRole("button", { name: "Next story", disabled: false }).waitFor();
     await keyboard.press("Enter");
     await step.getByText(/ran out at the same moment/).waitFor();
-    await assertHeard(page, step.locator("> p"));
+    await assertHeard(page, step.locator(".caption-text"));
     assert.ok(await page.locator(".story :focus").isVisible());
     // A small page has no row of tabs.
     if (width < 1280) return assert.deepEqual(user.pageErrors, []);

@@ -75,7 +75,7 @@ test("a story shows one step at a time, and Back leads through all earlier ones"
     await user.waitUntilStill();
     assert.deepEqual(await storyProgress(steps), { step, steps: count });
     assert.ok(!(await steps.textContent()).includes(later), `step ${step} stands alone`);
-    later = await current.locator("> p").textContent();
+    later = await current.locator(".caption-text").textContent();
     assert.equal(await user.button("Back").isDisabled(), step === 1);
     if (step > 1) await user.button("Back").press("Enter");
   }

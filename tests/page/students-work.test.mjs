@@ -153,7 +153,8 @@ test("graded homework ignores practice, and names the answer that counts", async
   }
   await button(page, "It will").click();
   await remark(page, "has been recorded");
-  await page.reload();
+  await page.goto("about:blank");
+  await page.goto(`${site}#${GRADED}&item=1`);
   await remark(page, "You have already answered");
   for (const tab of [page, second]) {
     await button(tab, "It will not").click();

@@ -40,6 +40,7 @@ impl Workspace {
             visit.run.pause();
         }
         visit.is_resumed = true;
+        visit.keep_script();
         visit.set_question(question);
         self.update_address();
     }

@@ -5,6 +5,7 @@ use crate::actions::scenario_request::{Route, ScenarioRequest};
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
 use crate::opening::link_writing::link_writer;
+use crate::opening::scenario_loading::request_fragment;
 use crate::state::lab_handle::LabHandle;
 use crate::state::tours::{self, LISTINGS, Listing};
 use crate::widgets::header::{in_this_tab, short_title};
@@ -12,7 +13,6 @@ use crate::widgets::icons::{Icon, icon};
 use faultline_explain::first_screen_news;
 use faultline_kernel::Span;
 use faultline_scenario::catalogue::protocol_catalogue::start_scene;
-use faultline_scenario::link::library_link;
 use faultline_session::Command;
 use yew::prelude::*;
 
@@ -45,7 +45,7 @@ impl Workspace {
         let protocol = lab.read(|session| session.timeline().protocol());
         let address = |fragment: String| ["#", &fragment].concat();
         let tour = words::say("page-first-tour", &[("protocol", short_title(protocol).into())]);
-        let playground = library_link(protocol, start_scene(protocol));
+        let playground = request_fragment(&self.playground_of_first_screen());
         // Until there is anything to take along, the link needs no other chunk.
         let takes_along = self.visit().run.is_changed();
         let onclick = takes_along.then(|| in_this_tab(&self.send, UserAction::OpenPlayground));

@@ -55,6 +55,7 @@ impl Workspace {
         if self.only_toggles_question(request) {
             self.address_bar.follow_run();
             self.visits.shown.is_resumed = true;
+            self.visits.shown.keep_script();
             self.visits.shown.set_question(request.question());
             return self.follow_question();
         }
@@ -130,10 +131,10 @@ impl Workspace {
         } else {
             self.address_bar.follow_run();
             self.address_bar.claim(&origin);
-            // A reload would otherwise return to the chapter before, or lose the reader's work.
-            if request.tour.is_some() || self.visit().is_resumed {
-                self.update_address();
-            }
+        }
+        // A reload would otherwise return to the chapter before, or lose the reader's work.
+        if request.tour.is_some() || self.visit().is_resumed {
+            self.update_address();
         }
     }
 

@@ -35,7 +35,10 @@ pub(super) fn store(all: &LeftVisits) {
         text.push('\n');
     }
     // Without storage, the browser's history still leads back to these.
-    let _ = storage().map(|storage| storage.set_item(KEY, &text));
+    let _ = storage().map(|storage| match text.as_str() {
+        "" => storage.remove_item(KEY),
+        text => storage.set_item(KEY, text),
+    });
     let is_unsaved = all.0.iter().any(|left| left.has_work && !left.has_whole_link());
     unsaved_work::set(Unsaved::LeftRun, is_unsaved);
 }

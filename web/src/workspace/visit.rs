@@ -217,7 +217,6 @@ impl Visit {
 
     /// Opens or closes a question, unless the run cannot be asked that.
     pub(super) fn set_question(&mut self, question: Option<String>) {
-        self.keep_script();
         let asked = self.mode.with_question(question);
         let can_be_asked = match self.run.kind() {
             RunKind::Library => true,
