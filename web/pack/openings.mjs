@@ -11,7 +11,7 @@ import { minifiedStyles, requirePackage, source } from "./tools.mjs";
  */
 const SCENES = {
   first: [[768, 460], [390, 336]],
-  tour: [[909, 748], [390, 509], [1400, 898], [390, 349]],
+  tour: [[934, 644], [390, 458], [1402, 794], [390, 350]],
 };
 
 /** @type {() => string[]} */

@@ -18,7 +18,7 @@ import { asClassic, requirePackage } from "./tools.mjs";
 const RENDERING_MS = 120_000;
 /** What cannot be seen before the page is live. */
 const UNSEEN = "[hidden], details > :not(summary), .overlays, .node-list, .key-hint, " +
-  "[aria-live], .first-screen :is(.tools-area, .header-action)";
+  "[aria-live], .notices, .first-screen :is(.tools-area, .header-action)";
 
 /**
  * Gives a function that renders one visit of a page.

@@ -31,10 +31,8 @@ pub(crate) enum Inspection {
     Nothing,
     /// It can answer *Why?*.
     Causes,
-    /// It can also open the inspector.
+    /// It also has the data of the run, such as the state of a node and a chart.
     State,
-    /// The inspector is open, so a click has to select before it changes anything.
-    Open,
 }
 
 /// Allows one kind of change.

@@ -79,13 +79,6 @@ pub(crate) fn is_lost() -> bool {
     focused().is_none_or(|element| STAND_IN.with_borrow(|it| it.as_ref() == Some(&element)))
 }
 
-/// If the focus is lost, gives it to the first of these that can have it.
-pub(crate) fn recover(mut candidates: impl Iterator<Item = Element>) {
-    if is_lost() || focused().is_some_and(|element| !is_usable(&element)) {
-        candidates.find(takes_focus);
-    }
-}
-
 fn focused() -> Option<Element> {
     document().active_element().filter(|element| element.tag_name() != "BODY")
 }

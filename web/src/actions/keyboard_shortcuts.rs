@@ -140,7 +140,8 @@ pub(crate) fn action_for_key(event: &KeyboardEvent, shortcuts: bool) -> Option<U
         };
     }
     // Without a story these keys scroll a panel that has the focus.
-    let scrolls = || is_within(event, ".page:not(.with-story) :is(.column-panel, .lower-view)");
+    let scrolls =
+        || is_within(event, ".page:not([data-guide~=lesson]) :is(.tab-panel, .lower-view)");
     match key.as_str() {
         _ if is_for_control(event) => return None,
         "PageDown" | "PageUp" if !scrolls() => return Some(UserAction::TurnPage(key != "PageUp")),

@@ -63,10 +63,20 @@ pub(crate) enum UserAction {
     ExplainCurrent,
     /// Shows the rule behind the verdict of the open card, beside the causes of an event.
     ExplainRule(Option<u32>),
-    /// Shows a second view below the graph, or hides it.
+    /// Divides the stage for a second view, or ends that.
     ShowView(Option<LowerView>),
-    /// Opens a panel in the column, or goes back from the one that is shown.
-    ShowPanel(Option<Panel>),
+    /// Opens a tab, or closes the open one.
+    ShowTab(Option<Tab>),
+    /// Opens *Setup* at the settings with these words.
+    FindSetting(String),
+    /// Sets whether *Events* lists every message and timer.
+    ShowEveryEvent(bool),
+    /// Brings the tools that a lesson leaves out, or puts them away.
+    Unfold(bool),
+    /// Pulls a phone's open tab up over the stage, or lets it down.
+    PullUp(bool),
+    /// Shows the state of a node or a message on its open card.
+    ShowState,
     /// Asks for another scenario, whose protocol may have to be loaded.
     Request(ScenarioRequest),
     /// Resumes the last visit to a protocol.
@@ -201,7 +211,7 @@ impl UserAction {
 
     /// Whether the action opens the settings of the run.
     pub(crate) fn opens_settings(&self) -> bool {
-        matches!(self, Self::ShowPanel(Some(Panel::Settings)))
+        matches!(self, Self::ShowTab(Some(Tab::Setup)) | Self::FindSetting(_))
     }
 }
 
@@ -260,7 +270,7 @@ pub(crate) enum Tool {
     Timeout,
 }
 
-/// A view of the run below the graph.
+/// A second view of the run, which shares the stage with the picture.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum LowerView {
     /// A line for each node, and messages as arrows.
@@ -309,11 +319,22 @@ pub(crate) enum Dialog {
     Offline,
 }
 
-/// What the column can show on request.
+/// A tab below the guide.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Panel {
-    /// The state of the selection, the properties and the events.
-    Details,
+pub(crate) enum Tab {
+    /// What has happened, and why.
+    Events,
     /// What the run is like: the protocol, the network and the clients.
-    Settings,
+    Setup,
+    /// What the protocol promises, and whether that holds.
+    Guarantees,
+}
+
+impl Tab {
+    pub(crate) const ALL: [Self; 3] = [Self::Events, Self::Setup, Self::Guarantees];
+
+    /// The id of its name.
+    pub(crate) fn word(self) -> &'static str {
+        ["page-events", "page-setup", "page-guarantees"][self as usize]
+    }
 }

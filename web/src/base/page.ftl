@@ -8,6 +8,7 @@ page-create = Create
 page-menu = Menu
 page-help = Help
 page-tour = Tour
+page-first-screen = First screen
 page-library = Stories
 page-playground = Playground
 page-ask = Ask
@@ -96,7 +97,6 @@ page-story-left = { $count ->
     [one] One move left.
    *[other] { $count } moves left.
 }
-page-details = Details
 
 # The diagram
 page-stage = Diagram
@@ -124,7 +124,7 @@ page-tools = Tools
 page-tool-cut = Partition
 page-tool-crash = Crash
 page-tool-request = Request
-page-tool-step = Step by step
+page-tool-step = Deliver by hand
 page-tool-heal = Heal
 page-allows-any = Click a node or a message to see what you can do with it.
 page-allows-no-more = You have used all the moves for this task.
@@ -176,10 +176,9 @@ page-undo = Undo
 page-redo = Redo
 
 # Panels
-page-panel-leave = Back
-# The same button of Details and Settings, for screen readers. It begins with the same word.
-page-panel-back = Back from { $panel }
-page-inspector = Nothing selected
+page-tabs = About this run
+page-setup = Setup
+page-pull-up = Larger
 page-run = Run
 page-space-time = Space-time diagram
 page-logs = Logs
@@ -193,7 +192,6 @@ page-request-kind = Request
 page-request-send = Send it
 page-compare-settings = Compare settings
 page-metric = Measure
-page-inspector-hint = Select a node or a message in the diagram to see its state.
 page-on-disk = On disk
 page-in-memory = In memory
 page-changed = , just changed
@@ -203,7 +201,8 @@ page-cell-firm = committed
 page-cell-open = not committed
 page-messages = Messages in flight
 page-messages-none = None right now.
-page-properties = Properties
+page-guarantees = Guarantees
+page-can-this-break = Can this break?
 page-holds = ✓ holds
 page-properties-hold = ✓ { $count ->
     [one] one property holds
@@ -212,7 +211,7 @@ page-properties-hold = ✓ { $count ->
 page-broken = ✕ broken
 page-unpromised = not promised
 page-events = Events
-page-events-all = All events
+page-events-all = Show every message and timer
 page-events-selected = Only the selected node
 page-events-none = No events yet.
 page-events-older = Go back in time to see older events.

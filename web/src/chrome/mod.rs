@@ -3,13 +3,17 @@
 //! [`chrome`] is the only place that decides this from the mode, the options of the address and the
 //! course. Components read its result. It is pure, so it is tested without a browser.
 
+mod grid;
 mod mode;
 mod permissions;
+mod sheet;
 #[cfg(test)]
 mod tests;
 
+pub(crate) use grid::{Grid, Side};
 pub(crate) use mode::Mode;
 pub(crate) use permissions::Permissions;
+pub(crate) use sheet::{Sheet, TabChoice, Tabs};
 
 use crate::actions::allowed::Inspection;
 use faultline_wasm::view_options::ViewOptions;
@@ -23,6 +27,12 @@ pub(crate) struct RunFacts {
     pub(crate) is_in_playground: bool,
     /// Whether a concept shows the run as its example.
     pub(crate) is_example: bool,
+    /// Whether its story has set the reader a task or a move.
+    pub(crate) has_task: bool,
+    /// Whether messages wait until the reader delivers them.
+    pub(crate) has_inboxes: bool,
+    /// Whether the reader of a lesson has asked for its tools.
+    pub(crate) is_unfolded: bool,
 }
 
 /// What the nodes of a run follow.
@@ -65,20 +75,40 @@ pub(crate) enum Host {
 /// How wide the page is.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum SizeClass {
+    /// The guide and the tabs are a sheet below the stage.
     Narrow,
-    /// There is space for a column beside the stage.
+    /// They are a column beside it.
     Wide,
+}
+
+impl SizeClass {
+    /// The class of a window, by the same rule as in `workspace.css`.
+    pub(crate) fn of(width: f64, height: f64) -> Self {
+        let is_narrow = width < 560.0 || width <= 1_020.0 && height >= width;
+        if is_narrow { Self::Narrow } else { Self::Wide }
+    }
 }
 
 /// What each part of the page has, and what the reader may do.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) struct Chrome {
+    pub(crate) grid: Grid,
     pub(crate) header: Header,
     /// The current one of *Tour*, *Stories*, *Playground* and *Ask*, if they are offered.
     pub(crate) section: Option<Section>,
     pub(crate) guide: Guide,
     pub(crate) stage: Staged,
-    pub(crate) details: Details,
+    pub(crate) tabs: Tabs,
+    /// Whether the guide tells a story, and so is taller.
+    pub(crate) is_lesson: bool,
+    /// Whether a button brings the tools that a lesson leaves out.
+    pub(crate) can_unfold: bool,
+    /// Whether warnings and answers are in the guide. Without one they lie over the page.
+    pub(crate) has_notices: bool,
+    /// Whether the guide has the latest event.
+    pub(crate) has_sentence: bool,
+    /// Whether a card has the state of its node.
+    pub(crate) has_state: bool,
     /// What the menus are about.
     pub(crate) subject: Subject,
     /// Whether the run is a part of a text.
@@ -138,15 +168,6 @@ pub(crate) enum Staged {
     DiagramEditor,
 }
 
-/// When the state, the properties and the events are shown.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Details {
-    Never,
-    OnRequest,
-    /// The column has nothing else.
-    Always,
-}
-
 /// What a page is about.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Subject {
@@ -170,37 +191,52 @@ pub(crate) fn chrome(
     host: Host,
     size: SizeClass,
 ) -> Chrome {
+    let (address, is_in_text) = (options.address, mode.place().is_some());
+    let has_editor = mode.is_script() || run.kind == RunKind::Program;
+    // A question is asked on the whole page, also in a lecture.
+    let host = if mode.question().is_some() { Host::Page } else { host };
+    let grid =
+        if is_in_text { Grid::in_text(address) } else { Grid::of(address, host, has_editor) };
     let stage = stage(mode, run);
-    let guide = guide(mode, run, stage, host);
-    let is_in_text = mode.place().is_some();
+    let guide = guide(mode, run, stage, grid);
     let may = Permissions::of(mode, run, options);
-    let has_panels = is_in_text || options.address.panels.has_column();
-    let has_own_column =
-        is_in_text || run.is_in_playground || run.has_story || run.kind == RunKind::Program;
+    let is_lesson = guide == Guide::Tour || guide == Guide::Story && run.has_story && !has_editor;
+    let tabs = Tabs::of(guide, grid.side, run, may.change, (options, size));
+    let has_toolbar = may.change && (guide != Guide::Tour || run.is_unfolded && !run.has_task);
+    let has_data = is_in_text || address.panels.has_column();
     Chrome {
+        grid,
         header: match guide {
-            Guide::Caption => Header::Hidden,
             Guide::Welcome => Header::Home,
+            _ if grid.side == Side::Caption && stage == Staged::Picture => Header::Hidden,
             _ => Header::Run,
         },
-        section: section(mode, run).filter(|_| offers_playground(run.kind, options.address)),
+        section: section(mode, run).filter(|_| offers_playground(run.kind, address)),
         guide,
         stage,
-        details: match guide {
-            Guide::Story if !has_own_column => Details::Always,
-            Guide::Story | Guide::Playground => Details::OnRequest,
-            _ => Details::Never,
-        },
+        tabs,
+        is_lesson,
+        can_unfold: is_lesson
+            && grid.side == Side::Column
+            && !(guide == Guide::Tour && run.has_task),
+        has_notices: !matches!(guide, Guide::Silent | Guide::Welcome | Guide::Script)
+            && matches!(grid.side, Side::Column | Side::Editor)
+            && (stage == Staged::Picture || size == SizeClass::Wide),
+        has_sentence: guide == Guide::Story
+            && !is_in_text
+            && address.panels.sentence
+            && (!run.has_story || address.details),
+        has_state: is_in_text || address.panels.inspector,
         subject: subject(mode, run, stage),
         is_in_text,
         shows_run: mode.question().is_none() && (!is_in_text || run.is_example),
-        hides_guide: stage == Staged::Comparison
-            && (size == SizeClass::Narrow || options.address.embed),
-        has_toolbar: may.change && guide != Guide::Tour,
+        hides_guide: stage == Staged::Comparison && size == SizeClass::Narrow,
+        has_toolbar,
         has_timeline: !matches!(guide, Guide::Welcome | Guide::Tour),
         inspection: match guide {
             Guide::Welcome => Inspection::Nothing,
-            Guide::Story | Guide::Playground if has_panels => Inspection::State,
+            Guide::Story | Guide::Playground if has_data => Inspection::State,
+            Guide::Tour if has_data && has_toolbar => Inspection::State,
             _ => Inspection::Causes,
         },
         may,
@@ -236,16 +272,14 @@ fn stage(mode: &Mode, run: RunFacts) -> Staged {
     }
 }
 
-fn guide(mode: &Mode, run: RunFacts, stage: Staged, host: Host) -> Guide {
-    // An editor is presented as it is.
-    let has_caption = host == Host::Figure || host == Host::Present && run.kind != RunKind::Program;
+fn guide(mode: &Mode, run: RunFacts, stage: Staged, grid: Grid) -> Guide {
     match mode {
         Mode::First => Guide::Welcome,
         Mode::Script(_) => Guide::Script,
         Mode::Tour(_) => Guide::Tour,
         Mode::Place(_) => Guide::Story,
         _ if matches!(stage, Staged::Question | Staged::DiagramEditor) => Guide::Silent,
-        Mode::Run if has_caption => Guide::Caption,
+        Mode::Run if grid.side == Side::Caption => Guide::Caption,
         _ if run.is_in_playground => Guide::Playground,
         _ => Guide::Story,
     }

@@ -2,7 +2,7 @@ use super::*;
 use crate::actions::concepts_page::ConceptsPage;
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::tour_place::TourPlace;
-use crate::actions::user_actions::{Dialog, Panel, Tool, UserAction};
+use crate::actions::user_actions::{Dialog, Tab, Tool, UserAction};
 use faultline_scenario::Input;
 use faultline_session::Command;
 
@@ -11,6 +11,9 @@ const STORY: RunFacts = RunFacts {
     has_story: true,
     is_in_playground: false,
     is_example: false,
+    has_task: false,
+    has_inboxes: false,
+    is_unfolded: false,
 };
 const PLAYGROUND: RunFacts = RunFacts { has_story: false, is_in_playground: true, ..STORY };
 const TOUR: Mode = Mode::Tour(TourPlace {
@@ -127,7 +130,7 @@ fn a_page_that_is_only_for_watching_allows_no_change_of_the_run() {
         UserAction::WriteDown,
         UserAction::PickTool(Some(Tool::Crash)),
         UserAction::ShowDialog(Some(Dialog::Partition)),
-        UserAction::ShowPanel(Some(Panel::Settings)),
+        UserAction::ShowTab(Some(Tab::Setup)),
         UserAction::Request(ScenarioRequest::file(String::new())),
     ];
     let harmless = [
@@ -172,14 +175,72 @@ fn a_presentation_has_only_a_caption_unless_it_shows_an_editor() {
 
 #[test]
 fn a_comparison_hides_the_guide_only_where_both_do_not_fit() {
-    for (query, size, hides) in [
-        ("", SizeClass::Wide, false),
-        ("", SizeClass::Narrow, true),
-        ("embed=1", SizeClass::Wide, true),
-    ] {
+    for (query, size, hides) in [("", SizeClass::Wide, false), ("", SizeClass::Narrow, true)] {
         let address = &ViewOptions::parse(query, false);
         let options = Options { address, is_in_course: false, is_graded: false };
         let hides_guide = |mode| chrome(&mode, PLAYGROUND, options, Host::Page, size).hides_guide;
         assert_eq!([hides_guide(ask("compare")), hides_guide(Mode::Run)], [hides, false]);
+    }
+}
+
+/// Each state that a run can be in while its mode stays.
+fn states(run: RunFacts) -> impl Iterator<Item = RunFacts> {
+    (0..8).map(move |bits| RunFacts {
+        has_task: bits & 1 != 0,
+        has_inboxes: bits & 2 != 0,
+        is_unfolded: bits & 4 != 0,
+        ..run
+    })
+}
+
+#[test]
+fn the_grid_depends_only_on_the_host_its_options_and_an_open_editor() {
+    for (query, host) in [
+        ("", Host::Page),
+        ("", Host::Present),
+        ("embed=1", Host::Frame),
+        ("embed=1&controls=none", Host::Frame),
+        ("embed=1&edit=0&panels=sentence", Host::Frame),
+        ("panels=none", Host::Page),
+        ("figure=1", Host::Figure),
+    ] {
+        let usual = with_query(&Mode::Run, PLAYGROUND, query, host).grid;
+        for (mode, run) in pages() {
+            let has_editor = mode.is_script() || run.kind == RunKind::Program;
+            for state in states(run).filter(|_| !has_editor) {
+                let chrome = with_query(&mode, state, query, host);
+                let is_beside_stage = !chrome.is_in_text && chrome.stage == Staged::Picture;
+                assert!(chrome.grid == usual || !is_beside_stage, "{mode:?} with {query}");
+            }
+        }
+    }
+}
+
+#[test]
+fn the_option_panels_chooses_the_tabs_and_opens_the_one_that_it_names() {
+    for (query, run, offered, open) in [
+        ("", STORY, [true; 3], None),
+        ("", PLAYGROUND, [true; 3], Some(Tab::Events)),
+        ("edit=0", STORY, [true, false, true], None),
+        ("embed=1", STORY, [false; 3], None),
+        ("embed=1", PLAYGROUND, [true, true, false], Some(Tab::Events)),
+        ("panels=captions,events", STORY, [true, true, false], Some(Tab::Events)),
+        ("panels=captions,properties", STORY, [false, true, true], Some(Tab::Guarantees)),
+        ("", of_kind(RunKind::Recording), [true, false, true], Some(Tab::Guarantees)),
+    ] {
+        let chrome = with_query(&Mode::Run, run, query, Host::Page);
+        assert_eq!(Tab::ALL.map(|tab| chrome.tabs.has(tab)), offered, "{query}");
+        assert_eq!(Sheet::default().tab(chrome), open, "{query}");
+    }
+}
+
+#[test]
+fn a_tour_has_tools_only_on_request_and_nothing_but_its_moves_during_a_task() {
+    for run in states(STORY) {
+        let chrome = on_page(&TOUR, run);
+        assert_eq!(chrome.has_toolbar, run.is_unfolded && !run.has_task);
+        assert_eq!([chrome.tabs.is_empty(), !chrome.can_unfold], [run.has_task; 2]);
+        let chosen = Sheet { choice: TabChoice::Open(Tab::Setup), ..Sheet::default() };
+        assert_eq!(chosen.tab(chrome), (!run.has_task).then_some(Tab::Setup));
     }
 }

@@ -19,7 +19,6 @@ page-code-editor-loading = Loading the editor …
 page-code-editor-missing = The editor could not be loaded. This plain field works too.
 page-code-edit = Edit code
 page-code-picture = Picture
-page-code-details = Details
 page-code-changed = You have changed the code. The picture and the verdict still show the last run.
 
 page-code-checking = Checking the whole run …

@@ -40,8 +40,6 @@ pub(crate) struct Props {
     pub(crate) selection: Option<Selection>,
     /// Whether the user may change the run.
     pub(crate) editable: bool,
-    /// Whether the other panels are shown; `None` if the page has none.
-    pub(crate) details: Option<bool>,
     /// The story of the run, or else what a changed setting did.
     pub(crate) story: Html,
     pub(crate) send: Callback<UserAction>,

@@ -5,7 +5,6 @@ use super::panel::{CodePanel, Msg};
 use super::store::{ENTRIES_MAX, NotKept};
 use super::{Props, exercise, files, kept, log, reference};
 use crate::actions::course_place;
-use crate::actions::user_actions::{Panel, UserAction};
 use crate::base::words;
 use crate::browser::persistence::{UnlessPersistent, reminder};
 use crate::widgets::icons::{Icon, icon};
@@ -151,9 +150,7 @@ impl CodePanel {
     }
 
     fn view_buttons(&self, ctx: &Context<Self>) -> Html {
-        let (link, Props { editable, details, send, .. }) = (ctx.link(), ctx.props());
-        let (is_expanded, has_details) = (self.is_expanded, *details == Some(true));
-        let panel = (!has_details).then_some(Panel::Details);
+        let (link, editable, is_expanded) = (ctx.link(), ctx.props().editable, self.is_expanded);
         let expand = if is_expanded { "page-code-picture" } else { "page-code-edit" };
         // Random faults may be worse than those that an exercise names.
         let (search, ask): (_, fn(MouseEvent) -> Msg) = match self.exercise {
@@ -175,11 +172,6 @@ impl CodePanel {
                 </button>
                 <button type="button" class="code-search" hidden={!editable}
                     onclick={link.callback(ask)}>{ words::plain(search) }</button>
-                <button type="button" class="at-end code-details" hidden={details.is_none()}
-                    aria-pressed={has_details.to_string()}
-                    onclick={send.reform(move |_| UserAction::ShowPanel(panel))}>
-                    { words::plain("page-code-details") }
-                </button>
             </div>
         }
     }

@@ -7,7 +7,7 @@ use super::quotation::Quotation;
 use crate::actions::concepts_page::link;
 use crate::actions::course_place;
 use crate::actions::scenario_request::ScenarioRequest;
-use crate::actions::user_actions::{Panel, UserAction};
+use crate::actions::user_actions::{Tab, UserAction};
 use crate::base::words;
 use crate::browser::browser_storage::{StorageKey, load_setting, save_setting};
 use crate::glossary;
@@ -171,7 +171,7 @@ pub(super) fn view_task(task: &'static str, send: &Callback<UserAction>) -> Html
     let text = task.split_once(&settings).map_or_else(
         || html! { task },
         |(before, after)| {
-            let onclick = send.reform(|_| UserAction::ShowPanel(Some(Panel::Settings)));
+            let onclick = send.reform(|_| UserAction::ShowTab(Some(Tab::Setup)));
             html! {
                 <>
                     { before }

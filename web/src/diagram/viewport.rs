@@ -17,23 +17,20 @@ pub(crate) struct Viewport {
     pub(crate) zoom: f32,
     /// The point of the picture in the upper left corner.
     corner: Point,
-    /// The size of the picture, if it does not follow from that of the element.
-    held: Option<Point>,
 }
 
 impl Viewport {
     /// Shows the whole picture in an element of this size.
     pub(crate) fn new(size: Point) -> Self {
         let size = Point::new(size.x.max(1.0), size.y.max(1.0));
-        Self { size, zoom: 1.0, corner: Point::default(), held: None }
+        Self { size, zoom: 1.0, corner: Point::default() }
     }
 
     /// At another width all is in sight again. The zoom survives a change of height, such as the
-    /// one that makes space for a tool's hint.
+    /// one that makes space for a second view.
     pub(crate) fn resize(&mut self, size: Point) {
         let whole = Self::new(size);
         if (whole.size.x - self.size.x).abs() < 0.5 {
-            self.held.take_if(|_| whole.size != self.size);
             self.size = whole.size;
             self.change(1.0, Point::default(), Point::default());
         } else {
@@ -41,21 +38,15 @@ impl Viewport {
         }
     }
 
-    /// Until the element is resized, the picture has this size and is scaled to fit into it.
-    pub(crate) fn hold_picture_size(&mut self, size: Point) {
-        self.held = Some(size);
-        self.change(1.0, Point::default(), Point::default());
-    }
-
     /// The size for which the picture is laid out.
     pub(crate) fn picture_size(self) -> Point {
-        self.held.unwrap_or(self.size * (self.zoom / self.scale()))
+        self.size * (self.zoom / self.scale())
     }
 
     /// How many pixels of the screen a pixel of the picture takes.
     pub(crate) fn scale(self) -> f32 {
         let times = |size: Point| (self.size.x / size.x).min(self.size.y / size.y);
-        self.held.map_or(times(SIZE_NATURAL_MAX).max(1.0).min(times(SIZE_MIN)), times) * self.zoom
+        times(SIZE_NATURAL_MAX).max(1.0).min(times(SIZE_MIN)) * self.zoom
     }
 
     /// The part of the picture that is in sight.

@@ -5,7 +5,7 @@ use crate::actions::concepts_page::{self, ConceptsPage};
 use crate::actions::course_place::{COURSES_LINK, PRACTICE_LINK};
 use crate::actions::early_keys;
 use crate::actions::scenario_request::{ScenarioRequest, Source, WRITE_LINK};
-use crate::actions::user_actions::{Dialog, LowerView, Panel, Selection, Tool, UserAction};
+use crate::actions::user_actions::{Dialog, LowerView, Selection, Tab, Tool, UserAction};
 use crate::base::words::{self, TextArgument};
 use crate::browser::chunk::chunk;
 use crate::browser::mount_page::add_styles;
@@ -262,9 +262,11 @@ pub(crate) fn palette_entries(lab: &LabHandle, may: Permissions) -> Vec<PaletteE
         ("page-clients", UserAction::ShowView(Some(LowerView::Clients))),
         ("page-chart", UserAction::ShowView(Some(LowerView::Chart))),
         ("page-find-compare", UserAction::ShowView(Some(LowerView::Comparison))),
-        ("page-details", UserAction::ShowPanel(Some(Panel::Details))),
-        ("page-settings", UserAction::ShowPanel(Some(Panel::Settings))),
-        ("page-settings-break", UserAction::ShowPanel(Some(Panel::Settings))),
+        ("page-events", UserAction::ShowTab(Some(Tab::Events))),
+        ("page-setup", UserAction::ShowTab(Some(Tab::Setup))),
+        ("page-guarantees", UserAction::ShowTab(Some(Tab::Guarantees))),
+        ("page-settings", UserAction::ShowTab(Some(Tab::Setup))),
+        ("page-settings-break", UserAction::FindSetting(words::plain("page-settings-break"))),
         ("page-find-search", UserAction::ask_if_it_breaks()),
         ("page-find-ask", UserAction::Ask(Some(String::new()))),
         ("page-compare-settings", UserAction::compare()),
@@ -304,7 +306,7 @@ pub(crate) fn palette_entries(lab: &LabHandle, may: Permissions) -> Vec<PaletteE
     });
     let settings = if editable { lab.read(settings::setting_names) } else { Vec::new() };
     let settings = settings.into_iter().map(|name| {
-        let action = UserAction::ShowPanel(Some(Panel::Settings));
+        let action = UserAction::FindSetting(name.clone());
         PaletteEntry::in_group(&words::plain("page-settings"), &name, "", action)
     });
     commands.chain(settings).chain(until).chain(nodes).chain(other_pages()).collect()

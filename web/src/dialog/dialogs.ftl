@@ -48,7 +48,7 @@ page-find-select = Select { $node }
 page-find-cut = Cut links
 page-find-crash = Crash or restart a node
 page-find-request = Send a client request
-page-find-hold = Step by step: hold back all messages and timers
+page-find-hold = Deliver by hand: hold back all messages and timers
 page-find-release = Release all messages
 page-share-title = Share this run
 page-share-link = Link to this run, including your changes
@@ -249,7 +249,6 @@ page-share-code-changed = They contain the code that was run last, without your 
 # The menus of the header
 page-present = Present
 page-present-stop = Stop presenting
-page-menu-search = Can this break?
 page-menu-offline = Use without a network
 page-recent-runs = Recent runs
 page-menu-theme = Theme

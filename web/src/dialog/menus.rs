@@ -6,15 +6,13 @@ use super::scenario_library::ScenarioLibrary;
 use super::{language_choice, manual, share};
 use crate::actions::course_place::{COURSES_LINK, PRACTICE_LINK};
 use crate::actions::scenario_request::{ScenarioRequest, WRITE_LINK};
-use crate::actions::user_actions::{Dialog, Panel, UserAction};
+use crate::actions::user_actions::{Dialog, UserAction};
 use crate::base::words;
 use crate::browser::full_screen::is_full_screen;
-use crate::browser::page_url;
 use crate::browser::theme::Theme;
 use crate::chrome::{Chrome, Subject};
 use crate::code;
 use crate::opening::local_files;
-use crate::state::tours;
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::playback_controls::selected_index;
 use faultline_scenario::diagram;
@@ -50,50 +48,23 @@ pub(crate) fn view(dialog: Dialog, page: MenuPage<'_>) -> Html {
 fn view_menu(page: &MenuPage<'_>) -> Html {
     let item = |word, action| row(page.send, word, None, action);
     let show = |word, dialog| item(word, UserAction::ShowDialog(Some(dialog)));
-    let options = page_url::view_options();
     let present = if is_full_screen() { "page-present-stop" } else { "page-present" };
     let is_question = matches!(page.chrome.subject, Subject::Question | Subject::Comparison);
-    let is_of_library = matches!(page.chrome.subject, Subject::Run | Subject::Swarm) || is_question;
-    let has_settings = page.chrome.may.change && options.panels.has_column();
-    let settings = || item("page-settings", UserAction::ShowPanel(Some(Panel::Settings)));
     html! {
         <>
             { view_recent_runs(page) }
-            // What a wide window has in its header and above its column.
+            // What a wide window has in its header.
             <div class="menu-group narrow-only">
-                if is_of_library && options.has_playground() {
-                    { item("page-playground", UserAction::OpenPlayground) }
-                }
-                if is_of_library && page.chrome.may.ask {
-                    { item("page-ask", UserAction::Ask(Some(String::new()))) }
-                }
                 <div class="of-library">
-                    if is_of_library && tours::link_for_system(page.open_scenario.0).is_some() {
-                        { item("page-tour", UserAction::OpenTour) }
-                    }
-                    if is_of_library {
-                        { item("page-library", UserAction::OpenStories) }
-                    }
                     { show("page-all-systems", Dialog::Systems) }
                     { item("page-practise", open_link(PRACTICE_LINK)) }
                     { show("page-create", Dialog::Create) }
                 </div>
                 { item("page-map", open_link("map")) }
             </div>
-            if page.chrome.subject == Subject::Comparison && has_settings {
-                <div class="menu-group">{ settings() }</div>
-            }
             if page.chrome.subject != Subject::Text && !is_question {
                 <div class="menu-group">
                     { item(present, UserAction::FullScreen) }
-                    if page.chrome.subject == Subject::Run && page.chrome.may.change {
-                        if has_settings {
-                            { settings() }
-                        }
-                        if page.chrome.may.ask {
-                            { item("page-menu-search", UserAction::ask_if_it_breaks()) }
-                        }
-                    }
                     <p class="file-row">
                         if page.chrome.subject != Subject::FirstScreen {
                             <button type="button" onclick={page.send.reform(|_| UserAction::Save)}>

@@ -166,11 +166,12 @@ fn open_again(start: Scenario) -> UserAction {
     }
 }
 
-/// An invisible box as high as the longest caption, so that the picture keeps its size.
+/// An invisible box as high as the longest caption and a question, so that the picture keeps its size.
 fn view_caption_space(steps: &[Step]) -> Html {
     let text = |step: &Step| words::translated(&step.text).to_owned();
+    let asks = steps.iter().any(|step| step.question.is_some() || step.task.is_some());
     html! {
-        <div class="caption-space" aria-hidden="true">
+        <div class={classes!("caption-space", asks.then_some("asks"))} aria-hidden="true">
             { for steps.iter().map(|step| html! { <p data-text={text(step)} /> }) }
         </div>
     }

@@ -15,9 +15,6 @@ use crate::state::lab_handle::{LabHandle, ViewVersion};
 use crate::widgets::playback_controls::PlaybackRefs;
 use yew::prelude::*;
 
-/// The classes of a page that is shown as a figure.
-pub(crate) const PAGE_CLASS: &str = "page embed as-figure";
-
 /// What the figure of a run is given.
 pub(crate) struct Props<'a> {
     pub(crate) lab: &'a LabHandle,
@@ -31,13 +28,15 @@ pub(crate) struct Props<'a> {
 pub(crate) struct FigureChunk {
     /// Renders what is below the picture.
     pub(crate) view: fn(&Props<'_>) -> Html,
-    /// Renders only the presenter's controls, for a screen that has its own caption.
+    /// Renders only the presenter's controls, and magnifies a page that has its own caption.
     pub(crate) presenter: fn(&LabHandle, &Callback<UserAction>) -> Html,
 }
 
 static FIGURE: FigureChunk = FigureChunk {
     view: of_run::view,
-    presenter: |lab, send| presenter::view(&presenter::Speed::of_run(lab), send),
+    presenter: |lab, send| {
+        html! { <>{ presenter::view(&presenter::Speed::of_run(lab), send) }<projector::Projector /></> }
+    },
 };
 
 chunk!(figure_view, crate::figure::FIGURE, crate::figure::FigureChunk);

@@ -21,7 +21,7 @@ const EVENTS_SCANNED_MAX: u32 = 2_400;
 #[component]
 pub(crate) fn Events(props: &Props) -> Html {
     let list = use_node_ref();
-    let all = use_state(|| false);
+    let all = props.shows_every_event;
     let only_selected = use_state(|| false);
     let node = match props.selection {
         Some(Selection::Node(node)) => Some(node),
@@ -35,7 +35,7 @@ pub(crate) fn Events(props: &Props) -> Html {
         }
         let is_refusal =
             || props.lab.read(|session| describe::is_refusal(session.timeline(), row.event));
-        (*all || row.mark.is_some() || is_refusal() || row.begins_step && !row.routine)
+        (all || row.mark.is_some() || is_refusal() || row.begins_step && !row.routine)
             && (!*only_selected || node.is_none() || row.node == node)
     };
     let count = props.lab.read(|session| session.timeline().event_count());
@@ -62,7 +62,7 @@ pub(crate) fn Events(props: &Props) -> Html {
     let shown: Vec<EventRow> = shown.into_iter().flat_map(with_text).collect();
     {
         let list = list.clone();
-        use_effect_with((count, *all, *only_selected), move |_| {
+        use_effect_with((count, all, *only_selected), move |_| {
             if let Some(list) = list.cast::<Element>() {
                 list.set_scroll_top(list.scroll_height());
             }
@@ -72,12 +72,9 @@ pub(crate) fn Events(props: &Props) -> Html {
     let empty = shown.is_empty();
     let older = begin > 0 || !rows.is_empty();
     html! {
-        <section class="panel events" aria-labelledby="events-title">
-            <h2 id="events-title">{ words::plain("page-events") }</h2>
-            <div class="filters">
-                <label><input type="checkbox" checked={*all} onchange={toggle(all.clone())} />
-                    { words::plain("page-events-all") }</label>
-                <label hidden={node.is_none()}><input type="checkbox" checked={*only_selected}
+        <div class="panel events">
+            <div class="filters" hidden={node.is_none()}>
+                <label><input type="checkbox" checked={*only_selected}
                     onchange={toggle(only_selected.clone())} />
                     { words::plain("page-events-selected") }</label>
             </div>
@@ -86,7 +83,7 @@ pub(crate) fn Events(props: &Props) -> Html {
                 { for shown.into_iter().map(|row| event(props, row)) }
             </ol>
             <p class="secondary-text" hidden={!empty}>{ words::plain("page-events-none") }</p>
-        </section>
+        </div>
     }
 }
 

@@ -24,24 +24,8 @@ pub(crate) fn Inspector(props: &Props) -> Html {
             .map(|panel| (panel.title, fields(&panel.fields), html! {})),
         _ => None,
     });
-    let class = content.is_none().then_some("visually-hidden");
-    let (title, fields, more) = content.unwrap_or_else(|| {
-        let hint = html! { <p class="secondary-text">{ words::plain("page-inspector-hint") }</p> };
-        (words::plain("page-inspector"), hint, html! {})
-    });
-    let section = use_node_ref();
-    use_effect_with((props.selection, section.clone()), |(selection, section)| {
-        // The reader may have scrolled down to the events.
-        if let Some(panel) = selection.and_then(|_| section.get()?.parent_element()) {
-            panel.set_scroll_top(0);
-        }
-    });
-    html! {
-        <section class="panel inspector" aria-labelledby="inspector-title" ref={section}>
-            <h2 id="inspector-title" {class}>{ title }</h2>
-            { fields }{ more }
-        </section>
-    }
+    let Some((title, fields, more)) = content else { return Html::default() };
+    html! { <section class="panel inspector" aria-label={title}>{ fields }{ more }</section> }
 }
 
 type InspectorContent = (String, Html, Html);

@@ -1,4 +1,4 @@
-//! The properties of the protocol: those that are broken, and the others behind one line.
+//! The properties of the protocol: those that are broken, and then the others.
 
 use super::Props;
 use crate::actions::user_actions::UserAction;
@@ -20,14 +20,13 @@ pub(crate) fn Properties(props: &Props) -> Html {
     };
     let all_broken = holding.is_empty();
     html! {
-        <section class="panel properties" aria-labelledby="properties-title" {hidden}>
-            <h2 id="properties-title">{ words::plain("page-properties") }</h2>
+        <div class="panel properties" {hidden}>
             <>{ for (!broken.is_empty()).then(|| list(broken)) }</>
-            <details hidden={all_broken}>
-                <summary class="all-hold">{ count }</summary>
+            <div hidden={all_broken}>
+                <p class="all-hold">{ count }</p>
                 { list(holding) }
-            </details>
-        </section>
+            </div>
+        </div>
     }
 }
 

@@ -10,6 +10,7 @@ use crate::base::words;
 use crate::browser::chunk::chunk;
 use crate::browser::mount_page;
 use crate::state::lab_handle::LabHandle;
+use crate::widgets::icons::{Icon, icon};
 use faultline_explain::playground;
 use faultline_explain::settings::{
     Setting, SettingRow, SettingScope, intervention_settings, knob_settings, network_parts,
@@ -32,6 +33,8 @@ pub(crate) struct SettingsProps {
     pub(crate) interventions: usize,
     pub(crate) selection: Option<Selection>,
     pub(crate) may_ask: bool,
+    /// The words of a setting that the reader has looked for elsewhere.
+    pub(crate) wanted: Option<String>,
     pub(crate) send: Callback<UserAction>,
 }
 
@@ -80,8 +83,17 @@ impl Component for Settings {
     type Message = Msg;
     type Properties = SettingsProps;
 
-    fn create(_: &Context<Self>) -> Self {
-        Self { filter: String::new(), refused: None }
+    fn create(ctx: &Context<Self>) -> Self {
+        Self { filter: ctx.props().wanted.clone().unwrap_or_default(), refused: None }
+    }
+
+    fn changed(&mut self, ctx: &Context<Self>, old: &SettingsProps) -> bool {
+        if let Some(wanted) =
+            ctx.props().wanted.clone().filter(|it| old.wanted.as_ref() != Some(it))
+        {
+            self.filter = wanted;
+        }
+        true
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
@@ -209,11 +221,12 @@ impl Settings {
             return Html::default();
         }
         html! {
-            <fieldset>
-                <legend>{ title }</legend>
+            <details class="settings-group" aria-label={title.to_owned()}
+                open={!self.filter.is_empty()}>
+                <summary>{ title }{ icon(Icon::Chevron) }</summary>
                 <>{ for rows.into_iter().map(|(key, row)| self.view_row(ctx, key, row)) }</>
                 { bandwidth.unwrap_or_default() }
-            </fieldset>
+            </details>
         }
     }
 

@@ -43,8 +43,6 @@ struct Followed {
     gist: Option<Gist>,
     setup: Option<Rc<Setup>>,
     change: Option<ToldChange>,
-    /// How many buttons the protocol offered when the run was opened.
-    first_buttons: Option<usize>,
     /// The goals that the reader has reached in this run.
     reached: Vec<&'static str>,
 }
@@ -94,12 +92,6 @@ fn is_broken(narration: &Narration) -> bool {
 /// See [`Followed::began_here`]. Until the run has been read, that is assumed.
 pub(super) fn began_here(lab: &LabHandle) -> bool {
     read(lab, |followed| followed.began_here || followed.setup.is_none())
-}
-
-/// Whether the protocol's buttons are too many to share a row with the tools on a phone. One that
-/// appears later does not count, because the picture would move.
-pub(super) fn has_many_buttons(lab: &LabHandle) -> bool {
-    read(lab, |followed| followed.first_buttons > Some(2))
 }
 
 /// Whether the settings differ from those with which the playground starts.
@@ -176,7 +168,6 @@ impl Followed {
     fn narrate(&mut self, lab: &LabHandle, epoch: u32, is_pending: bool) -> bool {
         let narration = if is_pending { None } else { lab.follow(&mut self.follower) };
         let Some(narration) = narration else { return self.fall_silent() };
-        self.first_buttons.get_or_insert(narration.buttons.len());
         for goal in &narration.goals {
             let holds = narration.reached_now.contains(&goal.id);
             if holds && lab.is_readers_work() && !self.reached.contains(&goal.id) {

@@ -87,7 +87,7 @@ pub(super) fn Journal(props: &Props) -> Html {
     };
     html! {
         <section class="journal" aria-labelledby="journal-title">
-            <h2 id="journal-title">{ words::plain("page-playground-journal") }</h2>
+            <h2 id="journal-title" class="visually-hidden">{ words::plain("page-playground-journal") }</h2>
             <div ref={list} onpointerenter={hold(Some(props.lines.clone()))}
                 onpointerleave={hold(None)}>
                 <ol>{ for lines.iter().enumerate().map(line) }</ol>
@@ -105,7 +105,7 @@ pub(super) fn Journal(props: &Props) -> Html {
 /// The tab key reaches it from its own line.
 fn view_without(line: &JournalLine, without: &Callback<JournalLine>, is_next: bool) -> Html {
     let (action, without) = (line.clone(), without.clone());
-    // The replay removes this button, but the click has yet to reach the drawer, which it closes.
+    // The replay removes this button, but the click has yet to reach the page.
     let onclick = move |_: MouseEvent| {
         let (action, without) = (action.clone(), without.clone());
         Timeout::new(0, move || without.emit(action)).forget();

@@ -2,7 +2,6 @@
 //!
 //! All of it is a chunk of the program. This file is the border: the first load calls nothing else.
 
-pub(crate) mod column;
 mod explanation;
 pub(crate) mod journal;
 pub(crate) mod controls;
@@ -47,9 +46,6 @@ pub(crate) enum Extent {
 /// What the playground is given.
 pub(crate) struct Props<'a> {
     pub(crate) lab: &'a LabHandle,
-    pub(crate) extent: Extent,
-    /// What the last change of settings has changed.
-    pub(crate) report: Html,
     pub(crate) options: &'a ViewOptions,
     pub(crate) may: Permissions,
     /// The protocol of the story, tour or script from which the reader has come.
@@ -64,7 +60,11 @@ pub(crate) struct PlaygroundChunk {
     pub(crate) follow: fn(&LabHandle) -> bool,
     /// The sentence for a request whose effect nothing else shows, once.
     pub(crate) take_answer: fn(&LabHandle) -> Option<String>,
-    pub(crate) view: fn(&Props<'_>) -> Html,
+    /// What the guide says.
+    pub(crate) guide: fn(&Props<'_>) -> Html,
+    pub(crate) journal: fn(&LabHandle, Permissions, &Callback<UserAction>) -> Html,
+    /// The sliders, and the ways to start again.
+    pub(crate) setup: fn(&Props<'_>) -> Html,
     /// The protocol's buttons, for the toolbar of the stage.
     pub(crate) buttons: fn(&LabHandle, &Callback<UserAction>) -> Html,
     /// Those of them that can be aimed at a node, for its menu.
@@ -89,7 +89,9 @@ static PLAYGROUND: PlaygroundChunk = PlaygroundChunk {
     },
     follow: following::follow,
     take_answer: following::take_answer,
-    view: panel::view,
+    guide: panel::view_guide,
+    journal: panel::view_whole_journal,
+    setup: panel::view_setup,
     buttons: panel::view_buttons,
     node_offers: node_offers::offers,
     outcome: panel::view_outcome,

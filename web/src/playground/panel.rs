@@ -1,12 +1,11 @@
-//! Puts the playground together: its column, and the protocol's buttons.
+//! Puts the playground together: its parts of the guide and the tabs, and the protocol's buttons.
 
-use super::column::{Column, panel_button};
 use super::controls::Controls;
 use super::explanation::ExplanationCard;
 use super::goals::Goals;
 use super::journal::Journal;
 use super::remedy::RemedyButton;
-use super::{Extent, Props, following, gist, origin, other_actions};
+use super::{Props, following, gist, origin, other_actions};
 use crate::actions::course_place;
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
@@ -15,6 +14,7 @@ use crate::chrome::Permissions;
 use crate::panel::settings;
 use crate::state::lab_handle::LabHandle;
 use crate::widgets::icons::{Icon, icon};
+use crate::widgets::shared_widgets::drop_down;
 use faultline_explain::playground::gist::has_senders_title;
 use faultline_explain::playground::{ButtonRow, JournalLine, Narration, fresh_start};
 use faultline_scenario::Input;
@@ -31,43 +31,54 @@ pub(crate) fn add_styles_and_texts() {
         settings::add_styles_and_texts();
         // Without its styles the playground is ugly, and still works.
         let _ = mount_page::add_styles(include_str!("playground.css"));
-        let _ = mount_page::add_styles(include_str!("playground-sizes.css"));
         let _ = mount_page::add_styles(include_str!("what-if.css"));
         let _ = mount_page::add_styles(include_str!("gist.css"));
         words::add(include_str!(concat!(env!("OUT_DIR"), "/playground.txt")));
     });
 }
 
-pub(super) fn view(props: &Props<'_>) -> Html {
-    let Props { lab, send, options, .. } = *props;
-    let explanation = view_explanation(lab, send);
-    if props.extent == Extent::Sentences {
-        return html! { <div class="playground-strip">{ explanation }</div> };
-    }
-    let dropped = other_actions::view_dropped(lab, send);
-    let explanation = html! { <>{ dropped }{ props.report.clone() }{ explanation }</> };
-    let parts = following::shown(lab).map(|(narration, setup)| {
+/// See [`super::PlaygroundChunk::guide`].
+pub(super) fn view_guide(props: &Props<'_>) -> Html {
+    let Props { lab, send, may, .. } = *props;
+    let shown = following::shown(lab).filter(|_| may.change && following::gist(lab).is_none());
+    let goals = shown.map(|(narration, _)| {
         let work = narration.buttons.iter().find(|it| it.is_work && narration.needs_request);
         let request = work.map(|button| button.short.as_ref().unwrap_or(&button.label).clone());
         html! {
-            <>
-                { view_journal(lab, props.may, send, &narration, 0) }
-                if options.has_tools() {
-                    if following::gist(lab).is_none() {
-                        <Goals goals={narration.goals.clone()} {request}
-                            are_counted={following::began_here(lab)} />
-                    }
-                    <Controls lab={lab.clone()} {setup} send={send.clone()} />
-                }
-            </>
+            <Goals goals={narration.goals.clone()} {request}
+                are_counted={following::began_here(lab)} />
         }
     });
-    html! {
-        <Column {explanation} way_back={origin::view_way_back(props)} origin={view_origin(props)}
-            footer={view_footer(props)} has_gist={following::gist(lab).is_some()}>
-            { parts.unwrap_or_default() }
-        </Column>
-    }
+    html! { <>
+        { other_actions::view_dropped(lab, send) }{ view_explanation(lab, send) }
+        { origin::view_way_back(props) }{ goals }
+    </> }
+}
+
+/// See [`super::PlaygroundChunk::journal`].
+pub(super) fn view_whole_journal(
+    lab: &LabHandle,
+    may: Permissions,
+    send: &Callback<UserAction>,
+) -> Html {
+    // The tab has *Write this down* below it.
+    let may = Permissions { write_down: false, ..may };
+    let journal = following::shown(lab).map(|shown| view_journal(lab, may, send, &shown.0, 0));
+    journal.unwrap_or_default()
+}
+
+/// See [`super::PlaygroundChunk::setup`].
+pub(super) fn view_setup(props: &Props<'_>) -> Html {
+    let Props { lab, send, .. } = *props;
+    html! { <>
+        if let Some((_, setup)) = following::shown(lab) {
+            <Controls lab={lab.clone()} {setup} send={send.clone()} />
+        }
+        if !lab.has_story() {
+            { view_start_again(props) }
+        }
+        { view_origin(props) }
+    </> }
 }
 
 /// The journal from this event on.
@@ -138,11 +149,15 @@ fn current_line(lab: &LabHandle, narration: &Narration) -> Option<u32> {
 
 pub(super) fn view_buttons(lab: &LabHandle, send: &Callback<UserAction>) -> Html {
     let Some((narration, _)) = following::shown(lab) else { return Html::default() };
-    let class =
-        classes!("playground-buttons", following::has_many_buttons(lab).then_some("are-many"));
+    let buttons =
+        |skipped| narration.buttons.iter().skip(skipped).map(|it| view_button(lab, send, it));
+    let more = words::plain("page-actions-more");
     html! {
-        <div {class} role="group" aria-label={words::plain("page-playground-buttons")}>
-            { for narration.buttons.iter().map(|button| view_button(lab, send, button)) }
+        <div class="playground-buttons" data-count={narration.buttons.len().to_string()}
+            role="group" aria-label={words::plain("page-playground-buttons")}>
+            <>{ for buttons(0) }</>
+            // The styles show it where these do not fit into the row.
+            { drop_down("more-buttons", None, more.into(), buttons(1).collect()) }
         </div>
     }
 }
@@ -200,25 +215,6 @@ fn view_origin(props: &Props<'_>) -> Option<Html> {
         let protocol = props.carried_from.unwrap_or(run.timeline().protocol());
         is_shown.then(|| origin::view(protocol, run.timeline().title(), props.send))
     })
-}
-
-/// The buttons that lead to the settings, back to the start, and to the search.
-fn view_footer(props: &Props<'_>) -> Html {
-    let Props { lab, send, options, .. } = *props;
-    let has_tools = options.has_tools();
-    let search = send.reform(|_: MouseEvent| UserAction::ask_if_it_breaks());
-    html! {
-        <>
-            { panel_button(options, send) }
-            if has_tools && !lab.has_story() {
-                { view_start_again(props) }
-            }
-            <button type="button" class="to-search" hidden={!props.may.ask}
-                onclick={search}>
-                { words::plain("page-playground-search") }
-            </button>
-        </>
-    }
 }
 
 /// *Start again* keeps the settings. *Reset* is shown while they differ from those of the start.

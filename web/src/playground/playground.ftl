@@ -3,7 +3,6 @@
 page-playground-going-on = What is going on
 page-playground-journal = What happened
 page-playground-repeats = ({ $count } more like this)
-page-playground-drawer = More
 page-playground-buttons = Make something happen
 page-playground-goals = Try next
 page-playground-not-counted = A course counts these goals only in a fresh playground.
@@ -15,8 +14,6 @@ page-playground-open = Not done yet
 page-playground-again = Start again
 page-playground-reset = Reset
 page-playground-reset-settings = Reset the settings and start again
-page-playground-search = Can this break?
-page-playground-details = All settings
 page-playground-needs-request = Or press “{ $button }” to see what has changed.
 # The key of the curve that a chart had before a slider was moved: “Before: Fan-out 1”.
 page-playground-before = Before: { $name } { $value }

@@ -1,6 +1,6 @@
 //! The caption of one moment with its question or task, or else what the reader has changed.
 
-use super::{Layout, Props, question, task};
+use super::{Props, question, task};
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
 use crate::glossary;
@@ -49,9 +49,7 @@ pub(super) fn view(props: &Props, telling: &Telling) -> Html {
         { decided.map(|decided| question::view_decided(decided, telling)) }
         <>{ for telling.captions.iter().map(view_text) }</>
     </> };
-    // The card of a tour grows instead.
-    let scrolls = props.layout != Layout::Tour
-        && (decided.is_some() || !telling.captions.is_empty())
+    let scrolls = (decided.is_some() || !telling.captions.is_empty())
         && (telling.question.is_some() || telling.task.is_some() || telling.your_move.is_some());
     let dimmed = (!telling.is_current).then_some("dimmed");
     let class = classes!("current", question_class, dimmed, scrolls.then_some("awaits"));

@@ -1,9 +1,9 @@
-//! The column of a story: its title and progress, the reader, and the ways out of it.
+//! A story in the guide: its title and progress, the reader, and the ways out of it.
 
 use super::{Button, Layout, Reader, position};
 use crate::actions::course_place;
 use crate::actions::scenario_request::ScenarioRequest;
-use crate::actions::user_actions::{Panel, UserAction};
+use crate::actions::user_actions::UserAction;
 use crate::base::node_names::NodeNames;
 use crate::base::words;
 use crate::base::writing_direction::direction_of;
@@ -19,8 +19,6 @@ pub(crate) struct Story<'a> {
     /// What is going on, once the reader has changed the run.
     pub(crate) explanation: Option<Html>,
     pub(crate) names: NodeNames,
-    /// Whether a panel and, on small windows, the playback controls are shown.
-    pub(crate) details: bool,
     pub(crate) offers_why: bool,
     /// What *Playground* does, if it is offered.
     pub(crate) playground: Option<UserAction>,
@@ -33,7 +31,7 @@ impl Story<'_> {
     pub(crate) fn view(self) -> Html {
         let (onward, next_title) = self.onward();
         let around_caption = [Html::default(), self.view_why_button()];
-        let around_buttons = [self.view_ways_out(next_title), self.view_details_button()];
+        let around_buttons = [self.view_ways_out(next_title), Html::default()];
         let Self { title, telling, explanation, names, glossary, send, .. } = self;
         let class = classes!(
             "story",
@@ -99,23 +97,10 @@ impl Story<'_> {
         </> }
     }
 
-    fn view_details_button(&self) -> Html {
-        let details = self.details;
-        let panel = (!details).then_some(Panel::Details);
-        html! {
-            <button type="button" class="story-details quiet-button"
-                onclick={self.send.reform(move |_: MouseEvent| UserAction::ShowPanel(panel))}
-                aria-expanded={details.to_string()}>
-                { words::plain("page-details") }
-            </button>
-        }
-    }
-
     /// The first step only sets the scene, a question is the reader's to think about, and the
-    /// details and the explanation have a *Why?* of their own.
+    /// explanation has a *Why?* of its own.
     fn view_why_button(&self) -> Html {
         let is_offered = self.offers_why
-            && !self.details
             && self.explanation.is_none()
             && self.telling.step() > 0
             && self.telling.state != ReaderState::Asks;

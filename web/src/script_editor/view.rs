@@ -132,7 +132,7 @@ impl Editor {
             it.timeline().opened_scenario().steps.iter().any(|it| it.question.is_some())
         });
         html! {
-            <div class={classes!("script-preview", asks.then_some("with-question"))}>
+            <div class={classes!("script-preview", asks.then_some("has-question"))}>
                 <Reader layout={Layout::Preview} {telling} {explanation} send={send.clone()}
                     around_buttons={[self.view_moment(ctx), after_buttons]} />
             </div>

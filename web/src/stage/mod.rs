@@ -7,15 +7,15 @@ pub(crate) mod handling;
 mod node_buttons;
 pub(crate) mod tools;
 
-use crate::actions::allowed::{Allowed, Inspection, Offer};
+use crate::actions::allowed::{Allowed, Offer};
 use crate::actions::user_actions::{LowerView, Selection, Tool, UserAction};
 use crate::base::words;
-use crate::browser::live_region::Announcement;
 use crate::chrome::{Chrome, Guide};
 use crate::diagram::painter::Painter;
 use crate::diagram::svg_element::{add_element, set};
 use crate::state::lab_handle::{LabHandle, ViewVersion};
 use faultline_kernel::NodeId;
+use faultline_session::describe;
 use handling::{HandlingProps, stage_handling};
 use node_buttons::NodeButtons;
 use std::cell::RefCell;
@@ -39,12 +39,10 @@ pub(crate) struct Props {
     pub(crate) allowed: Allowed,
     /// What the protocol adds to the menu of a node.
     pub(crate) node_offers: Option<Callback<NodeId, Vec<Offer>>>,
-    /// Why the last action had no effect.
-    pub(crate) answer: Announcement,
     pub(crate) tool: Option<Tool>,
     pub(crate) playing: bool,
     pub(crate) chrome: Chrome,
-    /// The view below the picture.
+    /// The second view.
     pub(crate) lower_view: Option<LowerView>,
     /// Whether the chunk is loaded.
     pub(crate) has_handling: bool,
@@ -53,6 +51,12 @@ pub(crate) struct Props {
     /// The protocol's buttons. They take the place of the tool *Request*.
     #[prop_or_default]
     pub(crate) actions: Option<Html>,
+    /// What the open card has under *More* about its subject, once the reader has asked for it.
+    pub(crate) state: Option<Html>,
+    /// The element in the guide that says how the active tool is used.
+    pub(crate) hint_slot: NodeRef,
+    /// What shares the stage with the picture, or takes its place.
+    pub(crate) children: Html,
     pub(crate) send: Callback<UserAction>,
 }
 
@@ -67,10 +71,9 @@ impl Props {
         self.chrome.guide == Guide::Script
     }
 
-    /// A recording has no tools, but is read through the menu *View*.
-    fn has_only_views(&self) -> bool {
-        self.allowed.inspection >= Inspection::State
-            && self.lab.read(|session| session.timeline().is_recording())
+    /// Whether the row of tools is shown. A recording has only its views there.
+    fn has_tools_row(&self) -> bool {
+        self.chrome.grid.has_tools && (self.chrome.has_toolbar || self.chrome.has_timeline)
     }
 }
 
@@ -78,8 +81,6 @@ impl Props {
 #[derive(Clone, PartialEq, Default)]
 pub(crate) struct Slots {
     view_menu: NodeRef,
-    hint: NodeRef,
-    inboxes: NodeRef,
     /// It covers the whole page, because a card may need more space than the stage has.
     card: NodeRef,
 }
@@ -182,17 +183,23 @@ impl Component for Stage {
         let link = handling.is_none().then(|| ctx.link());
         let early = link.map(|link| link.callback(|event: PointerEvent| Msg::Early(event.into())));
         let onclick = link.map(|link| link.callback(|event: MouseEvent| Msg::Early(event.into())));
+        let left_out = props.lab.read(|session| describe::hidden_messages(session.timeline()));
         html! { <>
-            <div {class} role={if props.is_main() { "main" } else { "region" }}
-                aria-label={words::plain("page-stage")} onpointerdown={early.clone()}
-                onpointermove={early.clone()} onpointerup={early.clone()} onpointercancel={early}>
-                { tools::view(props, &self.slots) }
-                <div class="scene" ref={self.scene.clone()} {onclick}>
-                    { Html::VRef(self.svg.clone()) }
-                    <NodeButtons stage={props.clone()} list={self.buttons.clone()} />
-                    { handling.unwrap_or_default() }
+            { tools::view(props, &self.slots) }
+            <div class="stage-area" role={if props.is_main() { "main" } else { "region" }}
+                aria-label={words::plain("page-stage")}>
+                <div {class} onpointerdown={early.clone()} onpointermove={early.clone()}
+                    onpointerup={early.clone()} onpointercancel={early}>
+                    <div class="scene" ref={self.scene.clone()} {onclick}>
+                        { Html::VRef(self.svg.clone()) }
+                        <NodeButtons stage={props.clone()} list={self.buttons.clone()} />
+                        { handling.unwrap_or_default() }
+                    </div>
+                    <p class="left-out" hidden={left_out == 0}>
+                        { words::say("page-left-out", &[("count", left_out.into())]) }
+                    </p>
                 </div>
-                <div ref={self.slots.inboxes.clone()}></div>
+                { props.children.clone() }
             </div>
             <div class="card-layer" ref={self.slots.card.clone()}></div>
         </> }

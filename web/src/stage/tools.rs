@@ -1,4 +1,4 @@
-//! The toolbar above the diagram.
+//! The row of tools: requests and faults at its start, and the views at its end.
 
 use super::{Props, Slots};
 use crate::actions::keyboard_shortcuts::focus;
@@ -6,17 +6,15 @@ use crate::actions::user_actions::{Tool, UserAction};
 use crate::base::words;
 use crate::widgets::icons::{Icon, icon};
 use faultline_scenario::Input;
-use faultline_session::{Command, describe};
+use faultline_session::Command;
 use yew::prelude::*;
 
-/// The protocol's actions or else Request, then Partition, Crash, Step by step and Heal.
+/// The protocol's actions or else Request, then Partition, Crash and Heal, and the views.
 pub(super) fn view(props: &Props, slots: &Slots) -> Html {
-    let (any_cut, is_holding) = props.lab.read(|session| {
+    let any_cut = props.lab.read(|session| {
         let network = session.timeline().simulated_network();
-        (!network.sides().is_empty() || !network.cuts().is_empty(), network.holding())
+        !network.sides().is_empty() || !network.cuts().is_empty()
     });
-    let hidden_messages = props.lab.read(|session| describe::hidden_messages(session.timeline()));
-    let onclick = |action: UserAction| props.send.reform(move |_: MouseEvent| action.clone());
     let tool = |tool: Tool, sign: Icon, label: &str| {
         tool_button(tool, sign, words::plain(label), props.tool, &props.send)
     };
@@ -25,38 +23,19 @@ pub(super) fn view(props: &Props, slots: &Slots) -> Html {
         None if props.lab.has_program() => Html::default(),
         None => tool(Tool::Request, Icon::Request, "page-tool-request"),
     };
-    let (lab, send) = (props.lab.clone(), props.send.clone());
-    let switch = Callback::from(move |_| {
-        let resumes = lab.read(|session| session.timeline().is_step_by_step());
-        send.emit(UserAction::Do(Command::Intervene(
-            lab.read(|session| session.timeline().step_by_step_switch()),
-        )));
-        if resumes {
-            send.emit(UserAction::Do(Command::Play));
-        }
-    });
-    let heal = onclick(UserAction::Do(Command::Intervene(Input::Heal)));
-    let heal_class = if any_cut { "tool heal" } else { "tool heal unneeded" };
-    let has_only_views = props.has_only_views();
+    let heal = props.send.reform(|_: MouseEvent| UserAction::Do(Command::Intervene(Input::Heal)));
     html! {
-        <div class={if has_only_views { "tools-area only-views" } else { "tools-area" }}
-            hidden={!props.chrome.has_toolbar && !has_only_views}>
+        <div class="tools-area" hidden={!props.has_tools_row()}>
             <div class="tools" role="group" aria-label={words::plain("page-tools")}>
-                <div class={if props.actions.is_some() { "action-slot" } else { "request-tool" }}>
-                    { actions }
-                </div>
-                { tool(Tool::Cut, Icon::Cut, "page-tool-cut") }
-                { tool(Tool::Crash, Icon::Crash, "page-tool-crash") }
-                { button("tool stepwise", Icon::Hold, words::plain("page-tool-step"),
-                    "page-hint-step", Some(is_holding), switch) }
-                { button(heal_class, Icon::Heal, words::plain("page-tool-heal"), "page-hint-heal",
-                    None, heal) }
+                if props.chrome.has_toolbar {
+                    <div class="action-slot">{ actions }</div>
+                    { tool(Tool::Cut, Icon::Cut, "page-tool-cut") }
+                    { tool(Tool::Crash, Icon::Crash, "page-tool-crash") }
+                    { button(if any_cut { "tool heal" } else { "tool heal unneeded" }, Icon::Heal,
+                        words::plain("page-tool-heal"), "page-hint-heal", None, heal) }
+                }
                 <div class="view-slot" ref={slots.view_menu.clone()}></div>
             </div>
-            <div class="hint-slot" ref={slots.hint.clone()}></div>
-            <p class="left-out" hidden={hidden_messages == 0}>
-                { words::say("page-left-out", &[("count", hidden_messages.into())]) }
-            </p>
         </div>
     }
 }

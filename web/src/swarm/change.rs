@@ -1,8 +1,8 @@
 //! What a changed setting has changed in a swarm. A swarm is too large to be played twice, so the
 //! new one is compared once it has come as far as the old one.
 
-use super::Props;
 use super::run::SwarmRun;
+use crate::actions::user_actions::UserAction;
 use crate::panel::change::{making, report::Report};
 use faultline_analysis::before_and_after::{Differences, Values};
 use faultline_analysis::swarm::{SwarmSession, played_until, values_until};
@@ -45,12 +45,9 @@ impl SwarmRun {
         });
     }
 
-    /// The report, if it belongs in this place: the panel, or the explanation.
-    pub(super) fn view_change(&self, is_in_panel: bool, props: &Props<'_>) -> Html {
-        let is_here = is_in_panel == props.column.opened().is_some();
-        let Some(change) = self.change.as_ref().filter(|_| is_here) else {
-            return Html::default();
-        };
+    /// The report, if there is one.
+    pub(super) fn view_change(&self, send: &Callback<UserAction>) -> Html {
+        let Some(change) = &self.change else { return Html::default() };
         let (headline, result) = (&change.headline, change.result(&self.swarm));
         Report {
             headline,
@@ -60,6 +57,6 @@ impl SwarmRun {
             is_forecast: false,
             compare: None,
         }
-        .view(props.send)
+        .view(send)
     }
 }

@@ -1,11 +1,10 @@
-//! The column beside a swarm without a story: its journal, its explanation and its sliders.
+//! The playground of a swarm: its journal, its explanation and its sliders.
 
 use super::Props;
 use super::run::SwarmRun;
 use super::slider::Slider;
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
-use crate::playground::column::{Column, panel_button};
 use crate::playground::controls::open_resized;
 use crate::playground::journal::move_focus;
 use crate::playground::origin;
@@ -19,32 +18,43 @@ use faultline_session::Command;
 use yew::prelude::*;
 
 impl SwarmRun {
-    pub(super) fn view_column(&self, props: &Props<'_>) -> Html {
-        let send = props.send;
-        let explanation = html! {
-            <div class="going-on">
-                <section class="explanation" aria-label={words::plain("page-playground-going-on")}>
-                    <p tabindex="0">{ self.view_explanation() }</p>
-                </section>
-            </div>
-        };
-        let explanation = html! { <>{ self.view_change(false, props) }{ explanation }</> };
-        let (protocol, title) = (self.swarm.protocol(), self.swarm.title());
+    pub(super) fn view_playground(&self, send: &Callback<UserAction>) -> Html {
+        html! {
+            <section class="playground" aria-label={words::plain("page-playground")}>
+                { self.view_change(send) }
+                <div class="going-on">
+                    <section class="explanation"
+                        aria-label={words::plain("page-playground-going-on")}>
+                        <p tabindex="0">{ self.view_explanation() }</p>
+                    </section>
+                </div>
+            </section>
+        }
+    }
+
+    /// The sliders, and the ways to start again.
+    pub(super) fn view_sliders(&self, props: &Props<'_>) -> Html {
+        let (protocol, title, send) = (self.swarm.protocol(), self.swarm.title(), props.send);
         let is_carried = props.carried_from.is_some()
             && !has_senders_title(&self.swarm.scenario())
             && words::translated(title) != words::plain("page-playground");
-        let origin = is_carried.then(|| origin::view(protocol, title, send));
-        html! {
-            <Column {explanation} {origin} way_back={Html::default()}
-                footer={self.view_footer(props)}>
-                { self.view_journal(send) }
-                if props.chrome.may.change {
-                    <div class="playground-controls">
-                        <div>{ for self.controls().map(|it| self.view_control(it, send)) }</div>
-                    </div>
-                }
-            </Column>
-        }
+        let start_again = self.callback(send, |run, _: MouseEvent| run.start_again());
+        let reset = send.reform(move |_: MouseEvent| open_playground(protocol));
+        html! { <>
+            <div class="playground-controls">
+                <div>{ for self.controls().map(|it| self.view_control(it, send)) }</div>
+            </div>
+            <span class="to-start">
+                <button type="button" onclick={start_again}>
+                    { words::plain("page-playground-again") }
+                </button>
+                <button type="button" onclick={reset}
+                    title={words::plain("page-playground-reset-settings")}>
+                    { words::plain("page-playground-reset") }
+                </button>
+            </span>
+            { is_carried.then(|| origin::view(protocol, title, send)) }
+        </> }
     }
 
     pub(super) fn view_control(&self, control: &ControlRow, send: &Callback<UserAction>) -> Html {
@@ -80,7 +90,7 @@ impl SwarmRun {
         })
     }
 
-    fn view_journal(&self, send: &Callback<UserAction>) -> Html {
+    pub(super) fn view_journal(&self, send: &Callback<UserAction>) -> Html {
         let lines = self.swarm.journal();
         let line = |(index, line): (usize, &SwarmJournalLine<'_>)| {
             let time = line.time;
@@ -100,36 +110,9 @@ impl SwarmRun {
         };
         html! {
             <section class="journal" aria-labelledby="journal-title">
-                <h2 id="journal-title">{ words::plain("page-playground-journal") }</h2>
+                <h2 id="journal-title" class="visually-hidden">{ words::plain("page-playground-journal") }</h2>
                 <div><ol>{ for lines.iter().enumerate().map(line) }</ol></div>
             </section>
-        }
-    }
-
-    fn view_footer(&self, props: &Props<'_>) -> Html {
-        let (send, options) = (props.send, props.options);
-        let start_again = self.callback(send, |run, _: MouseEvent| run.start_again());
-        let protocol = self.swarm.protocol();
-        let reset = send.reform(move |_: MouseEvent| open_playground(protocol));
-        let search = send.reform(|_: MouseEvent| UserAction::ask_if_it_breaks());
-        html! {
-            <>
-                { panel_button(options, send) }
-                if props.chrome.may.change {
-                    <span class="to-start">
-                        <button type="button" onclick={start_again}>
-                            { words::plain("page-playground-again") }
-                        </button>
-                        <button type="button" onclick={reset}
-                            title={words::plain("page-playground-reset-settings")}>
-                            { words::plain("page-playground-reset") }
-                        </button>
-                    </span>
-                    <button type="button" hidden={!props.chrome.may.ask} onclick={search}>
-                        { words::plain("page-playground-search") }
-                    </button>
-                }
-            </>
         }
     }
 }

@@ -34,7 +34,6 @@ impl SwarmRun {
                     <tbody>{ for rows }</tbody>
                 </table>
                 <p class="traffic">{ self.swarm.traffic_text() }</p>
-                <p class="secondary-text">{ words::plain("page-swarm-counts-only") }</p>
             </section>
         }
     }

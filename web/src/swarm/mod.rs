@@ -19,13 +19,12 @@ mod slider;
 mod view;
 
 use crate::actions::scenario_request::ScenarioRequest;
-use crate::actions::user_actions::{Dialog, Panel, UserAction};
+use crate::actions::user_actions::{Dialog, Tab, UserAction};
 use crate::browser::chunk::chunk;
 use crate::browser::page_url::ViewOptions;
 use crate::chrome::Chrome;
 use crate::opening::host_page::HostPage;
 use crate::opening::scenario_loading::Preparing;
-use crate::state::column::Column;
 use crate::state::playable::Playable;
 use crate::widgets::frame_loop::FrameOutcome;
 use faultline_scenario::Scenario;
@@ -63,10 +62,9 @@ pub(crate) trait Swarm: Any {
     fn advance(&mut self, elapsed_ms: f64) -> FrameOutcome;
     fn serve_host(&mut self, request: HostRequest) -> MessageToHost;
     fn report_progress(&self, host: &mut HostPage, now: f64);
-    /// The stage, with the guide and the controls around it.
-    fn view(&self, props: &Props<'_>) -> Html;
-    /// The content of a panel, and its notice.
-    fn view_panel(&self, panel: Panel, props: &Props<'_>) -> (Option<Html>, Html);
+    /// What the guide says, and then the tools, the stage and the playback controls.
+    fn view(&self, props: &Props<'_>) -> [Html; 2];
+    fn view_tab(&self, tab: Tab, props: &Props<'_>) -> Html;
     /// A dialog, if a swarm has its own of that kind.
     fn view_dialog(
         &self,
@@ -83,7 +81,6 @@ pub(crate) trait Swarm: Any {
 pub(crate) struct Props<'a> {
     pub(crate) chrome: Chrome,
     pub(crate) options: &'a ViewOptions,
-    pub(crate) column: Column,
     /// The protocol of the story from which the reader has taken it along.
     pub(crate) carried_from: Option<&'static str>,
     /// Whether *Undo* leads to a run that it has replaced.

@@ -8,7 +8,7 @@ use crate::browser::full_screen::is_full_screen;
 use crate::figure::presenter::Speed;
 use crate::widgets::icons::Icon;
 use crate::widgets::playback_controls::{
-    BarParts, jump_button, play_button, playback_bar, round_button, selected_index, undo_and_redo,
+    BarParts, jump_button, play_button, playback_bar, round_button, selected_index,
 };
 use faultline_kernel::Time;
 use faultline_session::Command;
@@ -45,7 +45,9 @@ impl SwarmRun {
                     { jump_button(send, "page-end", Command::End) }
                 </>
             },
-            changes: undo_and_redo(send, undo),
+            can_undo: undo,
+            by_hand: None,
+            send,
             editable,
         })
     }
@@ -107,7 +109,7 @@ impl SwarmRun {
             }
         });
         html! {
-            <div class="timeline">
+            <div class="timeline swarm-timeline">
                 <input type="range" min="0" max={horizon.to_string()} step="1" {oninput}
                     value={self.swarm.slice().to_string()} aria-valuetext={self.swarm.clock_text()}
                     aria-label={words::plain("page-timeline")} />

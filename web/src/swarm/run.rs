@@ -4,14 +4,15 @@ use super::change::SwarmChange;
 use super::painter::CellPainter;
 use super::{Props, Swarm, SwarmHandle};
 use crate::actions::scenario_request::{Route, ScenarioRequest};
-use crate::actions::user_actions::{Dialog, Panel, UserAction};
+use crate::actions::user_actions::{Dialog, Tab, UserAction};
 use crate::base::words;
 use crate::browser::clock::now_ms;
 use crate::browser::mount_page;
 use crate::browser::page_url::ViewOptions;
-use crate::chrome::Chrome;
+use crate::chrome::{Chrome, Guide};
 use crate::course;
 use crate::opening::host_page::HostPage;
+use crate::panel::search_button;
 use crate::state::lab_handle::next_number;
 use crate::state::memory::Memory;
 use crate::state::playable::Playable;
@@ -197,16 +198,26 @@ impl Swarm for SwarmRun {
         host.report_slice(self.number, self.swarm.slice(), self.swarm.time().0, now);
     }
 
-    fn view(&self, props: &Props<'_>) -> Html {
+    fn view(&self, props: &Props<'_>) -> [Html; 2] {
         self.view_parts(props)
     }
 
-    fn view_panel(&self, panel: Panel, props: &Props<'_>) -> (Option<Html>, Html) {
-        let content = match panel {
-            Panel::Details => self.view_counts(),
-            Panel::Settings => self.view_settings(props.send),
-        };
-        (Some(content), self.view_change(true, props))
+    fn view_tab(&self, tab: Tab, props: &Props<'_>) -> Html {
+        let (tabs, send) = (props.chrome.tabs, props.send);
+        let is_playground = props.chrome.guide == Guide::Playground;
+        match tab {
+            Tab::Events => html! { <>
+                { tabs.has_all_events.then(|| self.view_counts()) }{ self.view_journal(send) }
+            </> },
+            Tab::Setup => html! { <>
+                { is_playground.then(|| self.view_sliders(props)) }
+                { tabs.has_all_settings.then(|| self.view_settings(send)) }
+            </> },
+            Tab::Guarantees => html! { <>
+                <p class="secondary-text">{ words::plain("page-swarm-counts-only") }</p>
+                { search_button(props.chrome.may.ask, send) }
+            </> },
+        }
     }
 
     fn view_dialog(

@@ -44,25 +44,23 @@ pub(super) fn role_classes(index: usize, role_count: &RoleCount) -> Classes {
 }
 
 impl SwarmRun {
-    pub(super) fn view_parts(&self, props: &Props<'_>) -> Html {
-        let (guide, send) = (props.chrome.guide, props.send);
-        if guide == Guide::Caption {
-            return html! { <>
-                { self.view_stage(false, send) }
-                { figure::footer::of_page(self.figure_parts(send), props.options) }
-                { self.view_live_regions() }
-            </> };
-        }
-        html! { <>
-            { self.view_story(props) }
-            if guide == Guide::Playground {
-                { self.view_column(props) }
-            }
-            { self.view_stage(props.chrome.has_toolbar, send) }
-            { self.view_sentence() }
-            { self.view_playback_controls(props) }
+    /// See [`super::Swarm::view`].
+    pub(super) fn view_parts(&self, props: &Props<'_>) -> [Html; 2] {
+        let Props { chrome, options, send, .. } = *props;
+        let guide = match chrome.guide {
+            Guide::Caption => figure::footer::of_page(self.figure_parts(send), options),
+            Guide::Playground => self.view_playground(send),
+            _ => html! { <>
+                { self.view_change(send) }{ self.view_story(props) }
+                { chrome.has_sentence.then(|| self.view_sentence()) }
+            </> },
+        };
+        let others = html! { <>
+            { self.view_stage(chrome.grid.has_tools, send) }
+            { chrome.grid.has_time.then(|| self.view_playback_controls(props)) }
             { self.view_live_regions() }
-        </> }
+        </> };
+        [guide, others]
     }
 
     /// The cells, the legend and the chart.
@@ -80,9 +78,9 @@ impl SwarmRun {
         let role_counts = self.swarm.role_counts().into_iter().enumerate();
         let sides = self.painter.sides(&self.swarm);
         let is_split = sides.len() > 1;
-        html! {
-            <main class="stage" aria-label={words::plain("page-stage")}>
-                { self.view_tools(editable, is_split, send) }
+        html! { <>
+            { self.view_tools(editable, is_split, send) }
+            <main class="stage-area swarm-stage" aria-label={words::plain("page-stage")}>
                 <div class={classes!("swarm-sides", is_split.then_some("is-split"))}
                     ref={self.painter.canvases.clone()}>
                     { for sides.iter().map(view_side) }
@@ -97,7 +95,7 @@ impl SwarmRun {
                     { chart::view_rounds(&self.swarm) }
                 }
             </main>
-        }
+        </> }
     }
 
     fn view_tools(&self, editable: bool, is_split: bool, send: &Callback<UserAction>) -> Html {
@@ -127,7 +125,7 @@ impl SwarmRun {
         };
         html! {
             <div class="tools-area" hidden={!editable}>
-                <div class="tools" role="group" aria-label={words::plain("page-tools")}>
+                <div class="tools swarm-tools" role="group" aria-label={words::plain("page-tools")}>
                     <button type="button" class="tool action"
                         onclick={self.callback(send, |run, _| run.make_request())}>
                         { icon(Icon::Pencil) }<span>{ request }</span>
@@ -161,7 +159,6 @@ impl SwarmRun {
             explanation: telling.has_left().then(explanation),
             telling,
             names: Default::default(),
-            details: props.column.shows_details(),
             offers_why: false,
             playground: props.options.has_playground().then_some(UserAction::OpenPlayground),
             glossary: props.glossary,

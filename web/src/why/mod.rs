@@ -1,4 +1,4 @@
-//! The panel below the graph that answers *Why?* with a sequence diagram, and *By which rule?* with
+//! The panel that answers *Why?* with a sequence diagram, and *By which rule?* with
 //! a line of pseudocode. All of it is the chunk `why_panel`.
 
 mod cause_chain;

@@ -12,7 +12,7 @@ use crate::diagram::pointer_place::pointer_place;
 use crate::stage::facts;
 use crate::state::lab_handle::ViewVersion;
 use crate::views::element_size::use_size;
-use crate::widgets::shared_widgets::close_button;
+use crate::widgets::icons::{Icon, icon};
 use faultline_explain::why::{self, Algorithm, SequenceDiagram};
 use faultline_picture::{Explanation, FONT_FAMILY, Point, Shape, Subject};
 use faultline_session::describe;
@@ -62,8 +62,12 @@ pub(super) fn WhyPanel(PanelProps { page, explanation }: &PanelProps) -> Html {
     });
     let onclick = move |_: MouseEvent| shows_list.set(!is_list);
     html! {
-        <section class="lower-view why" aria-label={words::plain("page-why")} ref={panel}
+        <section class="why" aria-label={words::plain("page-why")} ref={panel}
             tabindex="-1">
+            <button type="button" class="why-back"
+                onclick={send.reform(|_: MouseEvent| UserAction::Explain(None))}>
+                { icon(Icon::Chevron) }{ words::plain("page-why-close") }
+            </button>
             <div class={classes!("why-halves", page.question.card.map(|_| "for-rule"))}>
                 <div class="why-half">
                     <div class="why-heading">
@@ -88,7 +92,6 @@ pub(super) fn WhyPanel(PanelProps { page, explanation }: &PanelProps) -> Html {
                     </div>
                 }
             </div>
-            { close_button(send.reform(|_: MouseEvent| UserAction::Explain(None))) }
         </section>
     }
 }

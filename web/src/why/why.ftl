@@ -1,5 +1,6 @@
 # The panel that answers “Why?”.
 
+page-why-close = Close “Why?”
 page-why-how = How it came to this
 page-why-nothing = Nothing has happened yet. Play the run, or make something happen.
 page-why-diagram = A sequence diagram with lanes for { $nodes }. The list of causes describes it.

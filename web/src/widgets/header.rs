@@ -9,6 +9,7 @@ use crate::browser::loader;
 use crate::chrome::Section;
 use crate::state::tours;
 use crate::widgets::icons::{Icon, icon};
+use crate::widgets::shared_widgets::drop_down;
 use faultline_scenario::catalogue::protocol_catalogue::start_scene;
 use faultline_scenario::link::library_link;
 use faultline_scenario::listings::FEATURED;
@@ -78,8 +79,10 @@ pub(crate) fn Header(props: &Props) -> Html {
     let leads_home = !props.is_home && (props.run.is_none() || loader::has_first_screen());
     html! {
         <>
-            <header class={if names_run { "header-bar names-run" } else { "header-bar" }}>
+            <header class={classes!("header-bar", names_run.then_some("names-run"),
+                props.section.map(|_| "has-sections"))}>
                 <a class="brand" href={leads_home.then_some("#")}>{ words::plain("page-brand") }</a>
+                { props.run.as_ref().map(|_| view_mode_menu(props, protocol, &system)) }
                 <>{ for FEATURED.iter().map(system) }</>
                 { opener("systems-button of-library", "page-all-systems", more, Dialog::Systems) }
                 { link("map-link", "map", words::plain("page-map")) }
@@ -91,7 +94,11 @@ pub(crate) fn Header(props: &Props) -> Html {
                 { button(send, "header-action", word, Some(sign), action, false) }
                 { opener("menu-button", "page-menu", Some(Icon::Menu), Dialog::Menu) }
             </header>
-            { props.section.map(|current| view_sections(props, protocol, current)) }
+            if props.section.is_some() {
+                <nav class="sections" aria-label={protocol_title(protocol)}>
+                    { view_sections(props, protocol) }
+                </nav>
+            }
         </>
     }
 }
@@ -121,24 +128,47 @@ pub(crate) fn in_this_tab(send: &Callback<UserAction>, action: UserAction) -> Ca
     })
 }
 
-fn view_sections(props: &Props, protocol: &str, current: Section) -> Html {
-    let section = |section, class, word, sign, action| {
-        button(&props.send, class, word, sign, action, section == current)
+/// On a phone, one menu names the protocol and the section, and leads to the others.
+fn view_mode_menu(props: &Props, protocol: &str, system: &dyn Fn(&&'static str) -> Html) -> Html {
+    let is_featured = FEATURED.contains(&protocol);
+    let name = if is_featured { short_title(protocol) } else { protocol_title(protocol) };
+    let title = props.run.as_ref().map_or("", |run| words::translated(&run.1));
+    let section = props.section.map_or(title.to_owned(), |section| words::plain(word_of(section)));
+    let label = html! { <span><b>{ name }</b>{ " " }{ section }</span> };
+    let items = html! { <>
+        <div class="menu-group" hidden={props.section.is_none()}>
+            { view_sections(props, protocol) }
+        </div>
+        <>{ for FEATURED.iter().map(system) }</>
+        { button(&props.send, "of-library", "page-all-systems", None, show(Dialog::Systems), false) }
+        if loader::has_first_screen() {
+            { link("", "", words::plain("page-first-screen")) }
+        }
+    </> };
+    drop_down("mode-menu", None, label, items)
+}
+
+fn word_of(section: Section) -> &'static str {
+    ["page-tour", "page-library", "page-playground", "page-ask"][section as usize]
+}
+
+fn view_sections(props: &Props, protocol: &str) -> Html {
+    let is_open = |section| props.section == Some(section);
+    let section = |section, class, sign, action| {
+        button(&props.send, class, word_of(section), sign, action, is_open(section))
     };
-    html! {
-        <nav class="column-tabs" aria-label={protocol_title(protocol)}>
-            if current == Section::Tour || tours::of_system(protocol).next().is_some() {
-                { section(Section::Tour, "of-library", "page-tour", None, UserAction::OpenTour) }
-            }
-            // Once it is open, it offers the other stories.
-            { section(Section::Stories, "of-library stories-button", "page-library",
-                Some(Icon::Chevron), UserAction::OpenStories) }
-            { section(Section::Playground, "", "page-playground", None, UserAction::OpenPlayground) }
-            if props.may_ask {
-                { section(Section::Ask, "", "page-ask", None, UserAction::Ask(Some(String::new()))) }
-            }
-        </nav>
-    }
+    // Once it is open, it offers the other stories.
+    let more = is_open(Section::Stories).then_some(Icon::Chevron);
+    html! { <>
+        if is_open(Section::Tour) || tours::of_system(protocol).next().is_some() {
+            { section(Section::Tour, "of-library", None, UserAction::OpenTour) }
+        }
+        { section(Section::Stories, "of-library", more, UserAction::OpenStories) }
+        { section(Section::Playground, "", None, UserAction::OpenPlayground) }
+        if props.may_ask {
+            { section(Section::Ask, "", None, UserAction::Ask(Some(String::new()))) }
+        }
+    </> }
 }
 
 fn show(dialog: Dialog) -> UserAction {

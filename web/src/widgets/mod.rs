@@ -3,7 +3,8 @@
 
 pub(crate) mod branch_lanes;
 pub(crate) mod left_branches;
-pub(crate) mod column_panel;
+pub(crate) mod answer;
+pub(crate) mod tabs;
 pub(crate) mod frame_loop;
 pub(crate) mod header;
 pub(crate) mod icons;

@@ -88,6 +88,8 @@ pub(crate) struct Props {
     pub(crate) editable: bool,
     /// Whether *Undo* leads to a run that this one has replaced.
     pub(crate) can_undo_visit: bool,
+    /// *Play until*, once it is loaded.
+    pub(crate) run_until: Option<Html>,
     /// Whether the run is within a text. Then its bar is not the footer of the page.
     pub(crate) in_text: bool,
     pub(crate) playback_refs: PlaybackRefs,
@@ -127,15 +129,38 @@ pub(crate) fn PlaybackControls(props: &Props) -> Html {
                 { jump_button(&props.send, "page-previous-mark", Command::PreviousMark) }
                 { jump_button(&props.send, "page-next-mark", Command::NextMark) }
                 { jump_button(&props.send, "page-end", Command::End) }
+                { props.run_until.clone() }
             </>
         },
-        changes: undo_and_redo(&props.send, undo),
+        can_undo: undo,
+        by_hand: Some(by_hand(props)),
+        send: &props.send,
         editable: props.editable,
     })
 }
 
-/// What the bar holds, on the page of a run or of a swarm.
-pub(crate) struct BarParts {
+/// The switch *Deliver by hand*.
+fn by_hand(props: &Props) -> Html {
+    let (lab, send) = (props.lab.clone(), props.send.clone());
+    let is_holding = lab.read(|session| session.timeline().simulated_network().holding());
+    let onclick = move |_: MouseEvent| {
+        let (resumes, switch) =
+            lab.read(|it| (it.timeline().is_step_by_step(), it.timeline().step_by_step_switch()));
+        send.emit(UserAction::Do(Command::Intervene(switch)));
+        if resumes {
+            send.emit(UserAction::Do(Command::Play));
+        }
+    };
+    html! {
+        <button type="button" class="quiet-button by-hand" aria-pressed={is_holding.to_string()}
+            title={words::plain("page-hint-step")} {onclick}>
+            { icon(Icon::Hold) }{ words::plain("page-tool-step") }
+        </button>
+    }
+}
+
+/// What the bar holds, for a run of events or a swarm.
+pub(crate) struct BarParts<'a> {
     /// The buttons that play and step.
     pub(crate) steps: Html,
     pub(crate) clock: Html,
@@ -143,20 +168,33 @@ pub(crate) struct BarParts {
     pub(crate) timeline: Html,
     /// What the clock's menu has below the speed.
     pub(crate) positions: Html,
-    /// Undo and redo, which are shown if the run is `editable`.
-    pub(crate) changes: Html,
+    /// Whether there is something to undo, and to redo.
+    pub(crate) can_undo: [bool; 2],
+    /// The switch that stops time. Like undo and redo, it is shown if the run is `editable`.
+    pub(crate) by_hand: Option<Html>,
+    pub(crate) send: &'a Callback<UserAction>,
     pub(crate) editable: bool,
     pub(crate) in_text: bool,
 }
 
 /// The layout of the bar.
-pub(crate) fn playback_bar(parts: BarParts) -> Html {
+pub(crate) fn playback_bar(parts: BarParts<'_>) -> Html {
     let name = words::plain("page-clock-menu");
-    let label = html! { <><span class="visually-hidden">{ name }</span>{ parts.clock }</> };
+    let label = html! { <><span class="visually-hidden">{ name }</span>{ parts.clock }
+    <span class="speed-label" aria-hidden="true">{ words::plain("page-tempo") }</span></> };
+    let [undo, redo] = parts.can_undo;
+    let change = |enabled: bool, sign, name, class, command| {
+        round_button(parts.send, sign, name, class, enabled.then_some(UserAction::Do(command)))
+    };
     let menu = html! {
         <>
             <label class="tempo">{ words::plain("page-tempo") }{ parts.tempo }</label>
             { parts.positions }
+            // What a narrow bar has no space for.
+            <div class="overflow" hidden={!parts.editable}>
+                { redo.then(|| jump_button(parts.send, "page-redo", Command::Redo)) }
+                { parts.by_hand.clone() }
+            </div>
         </>
     };
     html! {
@@ -167,7 +205,11 @@ pub(crate) fn playback_bar(parts: BarParts) -> Html {
             </div>
             { parts.timeline }
             { drop_down("clock-area", None, label, menu) }
-            <div class="undo-and-branches" hidden={!parts.editable}>{ parts.changes }</div>
+            <div class="undo-and-branches" hidden={!parts.editable}>
+                { change(undo, Icon::Undo, "page-undo", "undo-button", Command::Undo) }
+                { change(redo, Icon::Redo, "page-redo", "redo-button", Command::Redo) }
+                { parts.by_hand }
+            </div>
         </footer>
     }
 }
@@ -205,19 +247,6 @@ pub(crate) fn round_button(
     html! {
         <button type="button" class={classes!("round-button", class)} title={name.clone()}
             aria-label={name} {disabled} {onclick}>{ icon(sign) }</button>
-    }
-}
-
-/// The undo and redo buttons; the flags say whether there is something to undo and to redo.
-pub(crate) fn undo_and_redo(send: &Callback<UserAction>, [undo, redo]: [bool; 2]) -> Html {
-    let button = |enabled: bool, sign, name, class, command| {
-        round_button(send, sign, name, class, enabled.then_some(UserAction::Do(command)))
-    };
-    html! {
-        <>
-            { button(undo, Icon::Undo, "page-undo", "undo-button", Command::Undo) }
-            { button(redo, Icon::Redo, "page-redo", "", Command::Redo) }
-        </>
     }
 }
 

@@ -88,7 +88,8 @@ pub(crate) fn scroll_to_line(list: &NodeRef, selector: &str) {
 /// Scrolls the story so that this part of it can be seen, as far as it fits.
 pub(crate) fn scroll_story_to(part: Option<Element>) {
     let Some(part) = part else { return };
-    let Ok(Some(list)) = part.closest(".caption-texts, .story-steps, .figure-caption") else {
+    let Ok(Some(list)) = part.closest(".caption-texts, .story-steps, .tour-card, .figure-caption")
+    else {
         return;
     };
     let (seen, wanted) = (list.get_bounding_client_rect(), part.get_bounding_client_rect());

@@ -4,10 +4,11 @@ use super::Workspace;
 use super::page_turn::pass_to_host;
 use super::run::Run;
 use crate::actions::course_place;
-use crate::actions::user_actions::{Dialog, Panel, UserAction};
+use crate::actions::user_actions::{Dialog, Tab, UserAction};
 use crate::base::words;
 use crate::browser::browser_storage::set_shortcuts_enabled;
 use crate::browser::full_screen::{is_full_screen, toggle_full_screen};
+use crate::chrome::TabChoice;
 use faultline_session::Command;
 
 impl Workspace {
@@ -30,7 +31,14 @@ impl Workspace {
             UserAction::Slide(is_shown) => self.follow_slide(is_shown),
             UserAction::ShowDialog(dialog) => self.show_dialog(dialog),
             UserAction::Escape => self.escape(),
-            UserAction::ShowPanel(panel) => self.show_panel(panel),
+            UserAction::ShowTab(tab) => self.visits.shown.show_tab(tab),
+            UserAction::FindSetting(words) => {
+                self.visits.shown.show_tab(Some(Tab::Setup));
+                self.visits.shown.attention.wanted_setting = Some(words);
+            }
+            UserAction::ShowEveryEvent(all) => self.visits.shown.sheet.shows_every_event = all,
+            UserAction::Unfold(is_unfolded) => self.unfold(is_unfolded),
+            UserAction::PullUp(is_up) => self.visits.shown.sheet.is_pulled_up = is_up,
             UserAction::OpenProtocol(protocol) => self.open_protocol(protocol),
             UserAction::OpenTour => self.open_tour(),
             UserAction::OpenStories => self.open_stories(),
@@ -100,11 +108,14 @@ impl Workspace {
         }
     }
 
-    /// *Details* asks the reader to select a node, which a tool would crash instead.
-    fn show_panel(&mut self, panel: Option<Panel>) {
+    /// Brings a lesson's tools, or puts them away with all that was opened from them.
+    fn unfold(&mut self, is_unfolded: bool) {
         let visit = &mut self.visits.shown;
-        visit.tool.take_if(|_| panel == Some(Panel::Details));
-        visit.column.show(panel);
+        visit.sheet.is_unfolded = is_unfolded;
+        if !is_unfolded {
+            visit.tool = None;
+            visit.show_tab(None);
+        }
     }
 
     /// Whether *Undo* has a run to go back to that this one has replaced.
@@ -119,15 +130,16 @@ impl Workspace {
         }
     }
 
-    /// Closes one thing: the card, the answer to *Why?*, the active tool, the open panel or the
+    /// Closes one thing: the card, the answer to *Why?*, the active tool, the open tab or the
     /// selection. Otherwise it ends a presentation, or the embedding page gets the key.
     fn escape(&mut self) {
         self.escape_count += 1;
-        let visit = &mut self.visits.shown;
+        let (can_close, visit) = (self.chrome().tabs.can_close, &mut self.visits.shown);
+        let is_chosen = can_close && matches!(visit.sheet.choice, TabChoice::Open(_));
         let has_closed = visit.attention.menu.take().is_some()
             || visit.why.take().is_some()
             || visit.tool.take().is_some()
-            || visit.column.go_back()
+            || is_chosen.then(|| visit.show_tab(None)).is_some()
             || visit.attention.inspected.take().is_some();
         if !has_closed {
             if is_full_screen() { toggle_full_screen() } else { pass_to_host("Escape") }

@@ -26,13 +26,8 @@ impl Workspace {
         let is_script = chrome.guide == Guide::Script;
         let awaited = if is_script { Vec::new() } else { lab.read(moves::gestures) };
         let is_only_move = !awaited.is_empty() && !chrome.may.change;
-        let inspection = match chrome.inspection {
-            _ if is_only_move || chrome.guide == Guide::Tour && permits.is_some() => {
-                Inspection::Nothing
-            }
-            Inspection::State if self.shows_panel() => Inspection::Open,
-            inspection => inspection,
-        };
+        let is_restricted = is_only_move || chrome.guide == Guide::Tour && permits.is_some();
+        let inspection = if is_restricted { Inspection::Nothing } else { chrome.inspection };
         let hint = if is_only_move {
             wrong_move(lab)
         } else {

@@ -9,7 +9,6 @@ use crate::browser::page_url::ViewOptions;
 use crate::chrome::Mode;
 use crate::opening::scenario_loading::unknown_part;
 use crate::opening::warnings::failed_check_text;
-use crate::state::column::Column;
 use faultline_kernel::Time;
 use faultline_scenario::Scenario;
 use faultline_session::{Command, Tempo};
@@ -40,7 +39,7 @@ impl Visit {
         if let (Origin::Received { own_events }, Some(lab)) = (&origin, run.lab()) {
             lab.mark_received(own_events.clone());
         }
-        let mut visit = Self::new(run, Mode::of(request), origin, Column::at_start(options));
+        let mut visit = Self::new(run, Mode::of(request), origin);
         visit.set_question(visit.mode.question().map(str::to_owned));
         visit.course.clone_from(&request.course);
         visit.start(options, opener, request.waits)?;

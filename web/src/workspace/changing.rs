@@ -3,19 +3,17 @@
 use super::Workspace;
 use super::run::open_session;
 use super::visit::Attention;
-use crate::actions::allowed::Inspection;
 use crate::actions::setting_change::{Effect, SettingChange};
 use crate::actions::user_actions::{Selection, UserAction};
 
 use crate::opening::warnings::cannot_open;
-use crate::panel::change::{self, change_report};
+use crate::panel::change::change_report;
 use crate::state::lab_handle::LabHandle;
 use faultline_explain::settings::Setting;
 use faultline_kernel::NodeId;
 use faultline_scenario::Scenario;
 use faultline_session::{Command, describe};
 use std::rc::Rc;
-use yew::Html;
 
 impl Workspace {
     /// Without its chunk, the change waits until that has been loaded.
@@ -89,13 +87,5 @@ impl Workspace {
         visit.why = visit.why.map(|_| Default::default());
         self.dialog = Default::default();
         lab.note_change(None);
-    }
-
-    /// The report of the last change, if it belongs in this place: the panel, or the column itself.
-    pub(super) fn view_change(&self, lab: &LabHandle, is_in_panel: bool) -> Option<Html> {
-        let report = change::view(lab, &self.send)?;
-        let has_panel = self.shows_panel() && self.chrome().inspection >= Inspection::State;
-        let prefers_panel = self.visit().column.opened().is_some() || self.playground().is_none();
-        (is_in_panel == (has_panel && prefers_panel)).then_some(report)
     }
 }

@@ -33,7 +33,7 @@ impl Workspace {
                 use Command::{InterveneAll, Pause, Play, Redo, Undo};
                 !matches!(command, Pause | Play | Undo | Redo | InterveneAll(_))
             }
-            UserAction::ShowPanel(Some(_)) => self.chrome().hides_guide,
+            UserAction::ShowTab(Some(_)) | UserAction::FindSetting(_) => self.chrome().hides_guide,
             UserAction::PlayOrPause
             | UserAction::ShowView(_)
             | UserAction::TurnPage(_)

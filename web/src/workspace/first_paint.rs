@@ -11,7 +11,7 @@ use super::view::page_class;
 use super::visit::Visit;
 use crate::browser::clock::{end_of_task, next_frame, now_ms};
 use crate::browser::page_url::ViewOptions;
-use crate::chrome::{Guide, Mode};
+use crate::chrome::Mode;
 use crate::diagram::painter::Painter;
 use crate::diagram::svg_element::set;
 use crate::figure::figure_view;
@@ -29,7 +29,7 @@ pub(super) async fn draw(visit: &mut Visit, options: &ViewOptions) {
     if let Some(lab) = lab.as_ref().filter(|_| visit.mode == Mode::Run)
         && playground::extent(lab, options, false) == Some(Extent::Whole)
     {
-        // Its styles come with it.
+        // The page would otherwise begin with an empty guide.
         visit.own_run.is_shown_whole = playground::load(lab).await;
     }
     // A figure must not wait for frames: it gets none while it is out of view.
@@ -72,11 +72,7 @@ pub(super) fn show_sentence(text: &str) {
 /// Adds the diagram to the shell; `None` if the page has no shell.
 fn attach_painter(visit: &Visit, lab: &LabHandle, options: &ViewOptions) -> Option<()> {
     let chrome = chrome_of(visit, options);
-    let shell = if chrome.guide == Guide::Playground { " shell" } else { "" };
-    set(&find(".page")?, "class", &(page_class(visit, chrome, options) + shell));
-    if !options.has_tools() {
-        find(".tools-area")?.remove();
-    }
+    set(&find(".page")?, "class", &(page_class(chrome, options) + " shell"));
     lab.set_painter(Some(Painter::new(&find(".picture")?)));
     Some(())
 }

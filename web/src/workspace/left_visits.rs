@@ -7,9 +7,8 @@ use super::origin::Origin;
 use super::reading_position::ReadingPosition;
 use super::visit::{Trail, Visit};
 use crate::actions::scenario_request::{Route, ScenarioRequest, split_at_question};
-use crate::chrome::Section;
+use crate::chrome::{Section, Sheet};
 use crate::opening::scenario_loading::request_fragment;
-use crate::state::column::Column;
 use faultline_scenario::link;
 use faultline_scenario::listings::FEATURED;
 
@@ -53,7 +52,7 @@ pub(super) struct LeftVisit {
     /// See [`Origin::write`].
     pub(super) origin: String,
     pub(super) trail: Trail,
-    pub(super) column: Option<Column>,
+    pub(super) sheet: Sheet,
     pub(super) position: ReadingPosition,
     pub(super) visit: Option<Visit>,
 }

@@ -5,7 +5,6 @@ mod allowed;
 mod arrival;
 mod asking;
 mod changing;
-mod column;
 mod comparing;
 mod first_paint;
 mod first_screen;
@@ -28,6 +27,7 @@ mod sections;
 mod selection;
 pub(crate) mod start;
 mod stored_visits;
+mod tabs;
 mod touring;
 mod view;
 mod visit;
@@ -64,9 +64,6 @@ use visits::Visits;
 use yew::html::Scope;
 use yew::prelude::*;
 
-/// Up to this width in pixels, the guide is below the stage.
-const NARROW_MAX: i32 = 1_020;
-
 /// The state of the page. All that is about one run is in its visit.
 pub(crate) struct Workspace {
     visits: Visits,
@@ -84,8 +81,10 @@ pub(crate) struct Workspace {
     host_page: Option<HostPage>,
     /// Where the reader had left the visit that is about to be shown again.
     position: Option<ReadingPosition>,
-    /// Whether the chunk of *Details* was requested.
-    asked_for_details: bool,
+    /// For each tab, whether its chunk was requested because it is open from the start.
+    requested_tabs: [bool; 3],
+    /// The element in the guide that says how the active tool is used.
+    hint_slot: NodeRef,
     /// Whether the words of the page can be explained.
     glossary: bool,
     shortcuts: bool,
@@ -139,7 +138,8 @@ impl Component for Workspace {
             address_bar: AddressBar::new(options.embed, link.callback(|()| Msg::AddressDue)),
             host_page: HostPage::connect(link.callback(Msg::HostMessage), send.clone()),
             position: None,
-            asked_for_details: false,
+            requested_tabs: [false; 3],
+            hint_slot: NodeRef::default(),
             glossary: visit.mode.place().is_some(),
             shortcuts: shortcuts_enabled(),
             escape_count: 0,
@@ -197,7 +197,7 @@ impl Component for Workspace {
 
     fn rendered(&mut self, _: &Context<Self>, first: bool) {
         self.name_tab();
-        self.load_details();
+        self.load_open_tab();
         if let Some(position) = self.position.take() {
             position.restore();
         }
@@ -269,8 +269,9 @@ fn chrome_of(visit: &Visit, address: &ViewOptions) -> Chrome {
         Host::Page
     };
     let window = gloo::utils::window();
-    let is_narrow = window.inner_width().ok().and_then(|it| it.as_f64()) <= Some(NARROW_MAX.into());
-    let size = if is_narrow { SizeClass::Narrow } else { SizeClass::Wide };
+    let [width, height] = [window.inner_width(), window.inner_height()]
+        .map(|pixels| pixels.ok().and_then(|pixels| pixels.as_f64()).unwrap_or_default());
+    let size = SizeClass::of(width, height);
     let is_in_course = visit.course.is_some();
     let options = Options { address, is_in_course, is_graded: course_place::is_graded() };
     chrome::chrome(&visit.mode, visit.facts(), options, host, size)

@@ -1,7 +1,7 @@
-//! The sentence bar under the diagram, and what is shown on top of the page.
+//! What the page says besides a story, and the dialogs.
 
 use super::run::Run;
-use super::{Msg, Workspace};
+use super::{Msg, Workspace, way_back};
 use crate::actions::user_actions::{Dialog, UserAction};
 use crate::base::words;
 use crate::browser::page_url;
@@ -10,6 +10,7 @@ use crate::dialog::dialogs;
 use crate::dialog::run_overlays::OverlayProps;
 use crate::opening::banners::{loading_banner, not_loaded_banner, opening_banner};
 use crate::state::lab_handle::LabHandle;
+use crate::widgets::answer::Answer;
 use crate::widgets::shared_widgets::banner;
 use faultline_session::describe;
 use yew::prelude::*;
@@ -44,18 +45,29 @@ impl Workspace {
         }
     }
 
-    /// The banner and the open dialog.
-    pub(super) fn view_overlays(&self, chrome: Chrome) -> Html {
-        let send = &self.send;
-        let dialog = self.dialog.get().and_then(|dialog| self.view_dialog(dialog, chrome));
+    /// The way back from a short visit, warnings, the answer to an action, and the hint of a tool.
+    pub(super) fn view_notices(&self, chrome: Chrome) -> Html {
+        let (visit, send) = (self.visit(), &self.send);
+        let detour = visit.trail.detour.as_ref().filter(|_| chrome.has_notices);
         html! {
-            <>
-                { banner(send, self.visit().attention.banner.as_deref()) }
+            <div class="notices">
+                { detour.map(|detour| way_back::view(detour, send)) }
+                { banner(send, visit.attention.banner.as_deref()) }
                 { opening_banner(&self.opening, send) }
                 { self.view_overlay_status() }
-                <div class="dialog-place">{ dialog.unwrap_or_default() }</div>
-            </>
+                <Answer answer={visit.attention.answer.clone()} />
+                <div ref={self.hint_slot.clone()}></div>
+            </div>
         }
+    }
+
+    /// The open dialog, and the notices of a page that has no guide for them.
+    pub(super) fn view_overlays(&self, chrome: Chrome) -> Html {
+        let dialog = self.dialog.get().and_then(|dialog| self.view_dialog(dialog, chrome));
+        html! { <>
+            { (!chrome.has_notices).then(|| self.view_notices(chrome)) }
+            <div class="dialog-place">{ dialog.unwrap_or_default() }</div>
+        </> }
     }
 
     /// Nothing is open before the dialogs are loaded.

@@ -3,7 +3,9 @@
 use super::origin::Origin;
 use super::{Msg, Workspace};
 use crate::actions::allowed::Offer;
+use crate::base::words;
 use crate::chrome::{Chrome, Guide, Mode, offers_playground};
+use crate::panel::change;
 use crate::playground::{self, Extent, PlaygroundChunk};
 use crate::state::lab_handle::LabHandle;
 use faultline_kernel::NodeId;
@@ -38,10 +40,8 @@ impl Workspace {
         own_run.extent = extent.filter(|_| !own_run.has_failed);
         own_run.is_shown_whole = own_run.extent == Some(Extent::Whole)
             && (playground::loaded(&lab).is_some() || !lab.has_story());
-        // The events of a story are under *Details*.
-        let guide = self.chrome().guide;
-        let has_events = guide == Guide::Playground || guide == Guide::Story && self.shows_panel();
-        lab.show_only_captions(!has_events);
+        let chrome = self.chrome();
+        lab.show_only_captions(chrome.guide != Guide::Playground && !self.lists_events(chrome));
         if let Some((chunk, _)) = self.playground() {
             (chunk.follow)(&lab);
             if let Some(answer) = (chunk.take_answer)(&lab) {
@@ -81,7 +81,7 @@ impl Workspace {
 
     /// What has come of the reader's changes to a story or a tour.
     pub(super) fn view_outcome(&self, lab: &LabHandle) -> Option<Html> {
-        let report = self.view_change(lab, false);
+        let report = change::view(lab, &self.send);
         let Some((chunk, _)) = self.playground() else { return report };
         let outcome = (chunk.outcome)(lab, self.chrome().may, &self.send);
         Some(html! { <>{ report }{ outcome }</> })
@@ -109,20 +109,26 @@ impl Workspace {
         if let Origin::Carried { subject, .. } = self.visit().origin { Some(subject) } else { None }
     }
 
+    pub(super) fn playground_props<'a>(
+        &'a self,
+        lab: &'a LabHandle,
+        chrome: Chrome,
+    ) -> playground::Props<'a> {
+        let (options, carried_from) = (&self.options, self.carried_from());
+        playground::Props { lab, options, may: chrome.may, carried_from, send: &self.send }
+    }
+
+    /// What the guide says about a run without a story.
     pub(super) fn view_playground(&self, lab: &LabHandle, chrome: Chrome) -> Html {
-        let Some((chunk, extent)) = self.playground() else { return Html::default() };
-        // A story shows the explanation with its caption.
-        if extent == Extent::Sentences && lab.has_story() {
-            return Html::default();
+        let said = match self.playground() {
+            Some((chunk, Extent::Whole)) => (chunk.guide)(&self.playground_props(lab, chrome)),
+            Some((chunk, Extent::Sentences)) => (chunk.explanation)(lab, &self.send),
+            None => Html::default(),
+        };
+        html! {
+            <section class="playground" aria-label={words::plain("page-playground")}>
+                { change::view(lab, &self.send) }{ said }
+            </section>
         }
-        (chunk.view)(&playground::Props {
-            lab,
-            report: self.view_change(lab, false).unwrap_or_default(),
-            extent,
-            options: &self.options_of_run(),
-            may: chrome.may,
-            carried_from: self.carried_from(),
-            send: &self.send,
-        })
     }
 }

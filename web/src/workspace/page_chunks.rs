@@ -2,7 +2,7 @@
 
 use super::{Msg, Workspace, overlays::ChunkStatus};
 use crate::actions::scenario_request::OpeningStatus;
-use crate::actions::user_actions::{Panel, UserAction};
+use crate::actions::user_actions::{Tab, UserAction};
 use crate::ask::ask_tab;
 use crate::browser::page_url;
 use crate::chrome::Chrome;
@@ -14,8 +14,8 @@ use crate::glossary::FETCH_DELAY_MS;
 use crate::opening::link_writing::link_writer;
 use crate::opening::scenario_loading::SLOW_MS;
 use crate::own_diagram::{self, diagram_editor};
-use crate::panel::change::change_report;
-use crate::panel::details::details;
+use crate::panel::change::{self, change_report};
+use crate::panel::run_data::run_data;
 use crate::panel::settings::settings;
 use crate::stage::handling::stage_handling;
 use crate::state::lab_handle::LabHandle;
@@ -33,7 +33,7 @@ enum PageChunk {
     Compare,
     Figure,
     Dialogs,
-    Details,
+    RunData,
     Settings,
     Change,
     LowerView,
@@ -47,7 +47,9 @@ impl PageChunk {
     fn needed_for(action: &UserAction) -> Option<Self> {
         match action {
             UserAction::FullScreen => Some(Self::Figure),
-            UserAction::ShowPanel(Some(Panel::Details)) => Some(Self::Details),
+            UserAction::ShowTab(Some(Tab::Events | Tab::Guarantees))
+            | UserAction::ShowEveryEvent(true)
+            | UserAction::ShowState => Some(Self::RunData),
             UserAction::Set(..) | UserAction::Change(_) | UserAction::ShowChange(true) => {
                 Some(Self::Change)
             }
@@ -78,7 +80,7 @@ impl PageChunk {
             Self::Compare => compare_pane::loaded().and(link_writer::loaded()).is_some(),
             Self::Figure => figure_view::loaded().is_some(),
             Self::Dialogs => dialogs::loaded().is_some(),
-            Self::Details => details::loaded().is_some(),
+            Self::RunData => run_data::loaded().is_some(),
             Self::Settings => settings::loaded().is_some(),
             Self::Change => change_report::loaded().and(link_writer::loaded()).is_some(),
             Self::LowerView => lower_view::loaded().is_some(),
@@ -94,7 +96,7 @@ impl PageChunk {
             Self::Compare => link_writer::load().await && compare_pane::load().await,
             Self::Figure => figure_view::load().await,
             Self::Dialogs => dialogs::load().await,
-            Self::Details => details::load().await,
+            Self::RunData => run_data::load().await,
             Self::Settings => settings::load().await,
             Self::Change => link_writer::load().await && change_report::load().await,
             Self::LowerView => lower_view::load().await,
@@ -175,14 +177,12 @@ impl Workspace {
                     self.visits.shown.set_question(None);
                 }
                 Some(PageChunk::Why) => self.visits.shown.why = None,
-                Some(PageChunk::Settings) => {
-                    if self.visit().column.opened() == Some(Panel::Settings) {
-                        self.visits.shown.column.show(None);
-                    }
+                Some(PageChunk::Settings) if self.tab() == Some(Tab::Setup) => {
+                    self.visits.shown.show_tab(None);
                 }
                 Some(PageChunk::LowerView) => self.visits.shown.view = None,
                 Some(PageChunk::Change) => self.visits.shown.waiting_settings.clear(),
-                Some(PageChunk::Figure | PageChunk::Details | PageChunk::StageHandling) | None => {}
+                _ => {}
             }
         }
         if !matches!((&self.overlay_status, &status), (ChunkStatus::Failed(_), ChunkStatus::Slow)) {
@@ -208,13 +208,12 @@ impl Workspace {
             return story;
         };
         // A story shows the report with its caption.
-        let report = self.view_change(lab, false).filter(|_| !lab.has_story());
+        let report = change::view(lab, &self.send).filter(|_| !lab.has_story());
         (part.view)(code::Props {
             lab: lab.clone(),
             view_version: self.view_version,
             selection: self.selection(),
             editable: chrome.may.change,
-            details: self.options.panels.has_column().then_some(self.column().shows_details()),
             story: report.unwrap_or(story),
             send: self.send.clone(),
         })

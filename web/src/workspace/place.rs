@@ -3,15 +3,11 @@
 use super::listen::drop_file;
 use super::{Workspace, way_back};
 use crate::actions::course_place;
-use crate::browser::page_url::ViewOptions;
 use crate::chrome::{Chrome, Mode};
 use crate::concepts::{self, PlaceProps};
 use crate::course;
 use std::mem::take;
 use yew::prelude::*;
-
-/// Within a text the run looks as in a page that embeds it, but has *Details*.
-pub(super) const IN_A_TEXT: &str = "embed=1&panels=inspector,properties,events,captions,sentence";
 
 impl Workspace {
     /// The run as the place shows it: in the middle of a text, or alone. The text has the `story`.
@@ -22,11 +18,13 @@ impl Workspace {
         });
         let parts = parts.unwrap_or_default();
         let story = if chrome.shows_run { story } else { Html::default() };
+        // Otherwise it is in the guide.
+        let detour = visit.trail.detour.as_ref().filter(|_| !chrome.has_notices);
         // The run is always at the same place of the document: it goes on when its place changes.
         html! {
             <>
             { course::bar(send) }
-            { visit.trail.detour.as_ref().map(|detour| way_back::view(detour, send)) }
+            { detour.map(|detour| way_back::view(detour, send)) }
             <div class={classes!("place", parts.class)} ondrop={drop_file(send)}
                 ondragover={Callback::from(|event: DragEvent| event.prevent_default())}>
                 <div class="beside">{ parts.header }</div>
@@ -38,19 +36,6 @@ impl Workspace {
             </div>
             </>
         }
-    }
-
-    /// The options for the parts around the run.
-    pub(super) fn options_of_run(&self) -> ViewOptions {
-        let (chrome, address) = (self.chrome(), &self.options);
-        let options = if chrome.is_in_text {
-            ViewOptions::parse(IN_A_TEXT, address.reduced_motion)
-        } else {
-            address.clone()
-        };
-        // A recording cannot be changed, whatever the address says.
-        let editable = options.editable && address.editable && chrome.may.change == chrome.may.edit;
-        ViewOptions { editable: editable || chrome.may.change, ..options }
     }
 
     /// Shows the run without the text around it.

@@ -5,6 +5,7 @@ use super::page_turn::{pass_to_host, scroll_text};
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::base::words;
 use crate::browser::full_screen::{is_full_screen, toggle_full_screen};
+use crate::browser::page_url::ViewOptions;
 use crate::browser::tab_title;
 use crate::chrome::Mode;
 use crate::state::lab_handle::LabHandle;
@@ -16,12 +17,14 @@ impl Workspace {
     /// The caption and the controls of a figure.
     pub(super) fn view_figure(&self, lab: &LabHandle) -> Option<Html> {
         let (view_version, send) = (self.view_version, &self.send);
-        let (options, playback_refs) = (&self.options_of_run(), &self.playback_refs);
+        let editable = self.chrome().may.change;
+        let options = &ViewOptions { editable, ..self.options.clone() };
+        let playback_refs = &self.playback_refs;
         let view = figure::figure_view::loaded()?.view;
         Some(view(&figure::Props { lab, view_version, options, playback_refs, send }))
     }
 
-    /// The speed and the way out, for a tour on a projector.
+    /// The speed and the way out, for a tour or a script on a projector.
     pub(super) fn view_presenter(&self, lab: &LabHandle) -> Option<Html> {
         let chunk = figure::figure_view::loaded()?;
         is_full_screen().then(|| (chunk.presenter)(lab, &self.send))

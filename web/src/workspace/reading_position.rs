@@ -7,7 +7,7 @@ use web_sys::Element;
 
 /// What can scroll. Which of them does depends on the width of the window.
 const SCROLLING: &str = ".place, .place > .column, .page, .concept-graph, .story-steps, .tour, \
-    .playground, .panel-body, .tour-list";
+    .guide, .tab-panel, .tour-list";
 /// The folds of texts and panels. Menus are closed when the reader returns.
 const FOLDS: &str = ".place details:not(.drop-down, .drop-down *, dialog *)";
 

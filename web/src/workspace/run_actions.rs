@@ -1,7 +1,7 @@
 //! Carries out what the user does to a run of events.
 
 use super::Workspace;
-use crate::actions::user_actions::{LowerView, UserAction};
+use crate::actions::user_actions::{LowerView, Tab, UserAction};
 use crate::base::words;
 use crate::browser::full_screen::is_full_screen;
 use crate::chrome::Mode;
@@ -55,6 +55,7 @@ impl Workspace {
             UserAction::WriteDown => self.write_down(lab),
             UserAction::SetTitle(title) => lab.set_title(&title),
             UserAction::Save => self.save(lab),
+            UserAction::ShowState => self.visits.shown.attention.shows_state = true,
             UserAction::CloseMenu => self.visits.shown.attention.menu = None,
             // These only load a chunk or render the page, or are meant for the editor of scripts.
             _ => {}
@@ -72,14 +73,14 @@ impl Workspace {
         let has_waited = lab.telling().is_some_and(|telling| match visit.mode {
             Mode::Tour(_) => !telling.has_left() || !visit.pause.is_by_reader,
             _ if self.options.is_figure() => !telling.has_left() && !reduced_motion,
-            // A reader who has chosen the moment, or opened the details, wants to look closely.
-            _ => telling.is_current && !self.shows_panel(),
+            // A reader who has chosen the moment, or opened the events, wants to look closely.
+            _ => telling.is_current && !self.lists_events(self.chrome()),
         });
         let is_step_by_step = || lab.read(|session| session.timeline().is_step_by_step());
         let had_inboxes = is_step_by_step();
         self.command(lab, command);
         if !had_inboxes && is_step_by_step() {
-            self.visits.shown.column.fold();
+            self.visits.shown.show_tab(Some(Tab::Events));
         }
         if self.visit().mode == Mode::First && reduced_motion {
             self.skip_to_result(lab);
@@ -108,8 +109,12 @@ impl Workspace {
 
     fn show_view(&mut self, view: Option<LowerView>) {
         let visit = &mut self.visits.shown;
-        (visit.view, visit.why, visit.attention.beside) = (view, None, None);
-        visit.column.fold();
+        (visit.view, visit.attention.beside) = (view, None);
+        // Nothing must hide what the reader has chosen to see.
+        visit.sheet.is_pulled_up = false;
+        if !self.visit().asks_why_in_tab(self.chrome()) {
+            self.visits.shown.why = None;
+        }
     }
 
     /// A reader who chooses a moment wants to look at it, so the run pauses.

@@ -1,8 +1,7 @@
 //! How long a card, a selection and an answer last.
 
 use super::Workspace;
-use crate::actions::allowed::Inspection;
-use crate::actions::user_actions::{Selection, UserAction};
+use crate::actions::user_actions::{Selection, Tab, UserAction};
 use crate::state::lab_handle::LabHandle;
 use faultline_kernel::NodeId;
 use faultline_session::{Command, describe};
@@ -41,7 +40,7 @@ impl Workspace {
 
     /// Closes the menu and removes the last answer, if this action puts an end to them.
     pub(super) fn make_way_for(&mut self, action: &UserAction) {
-        use UserAction::{Do, Escape, Select, ShowPanel, TurnPage, TurnStory};
+        use UserAction::{Do, Escape, Select, ShowTab, TurnPage, TurnStory};
         if action.intervenes()
             || matches!(
                 action,
@@ -58,12 +57,20 @@ impl Workspace {
             // The reader has not asked for the first ones, and the others need the menu's subject.
             UserAction::Redraw
             | UserAction::UseStage
+            | UserAction::ShowState
             | UserAction::ShowOpening(_)
             | Do(Command::Pause)
             | UserAction::ExplainCurrent
             | UserAction::ExplainRule(_)
             | Escape => {}
-            ShowPanel(Some(_)) => {
+            // The reader may watch the state of a node from step to step.
+            Do(
+                Command::StepForward
+                | Command::StepBack
+                | Command::NextMark
+                | Command::PreviousMark,
+            ) if self.visit().attention.shows_state => {}
+            ShowTab(Some(_)) | UserAction::ShowEveryEvent(true) => {
                 if let Some(subject) = self.visits.shown.attention.menu.take() {
                     self.inspect(subject);
                 }
@@ -74,10 +81,14 @@ impl Workspace {
 
     /// Nothing stays selected unless a panel shows it.
     pub(super) fn drop_hidden_selection(&mut self, lab: &LabHandle) {
-        let has_inspector = self.shows_panel() && self.chrome().inspection >= Inspection::State;
-        if !has_inspector && self.visit().view.is_none() && !lab.has_program() {
-            self.visits.shown.attention.inspected = None;
-        }
+        let (chrome, visit) = (self.chrome(), self.visit());
+        let is_shown = visit.tab(chrome) == Some(Tab::Setup)
+            || self.lists_events(chrome)
+            || visit.view.is_some()
+            || lab.has_program();
+        let attention = &mut self.visits.shown.attention;
+        attention.inspected.take_if(|_| !is_shown);
+        attention.shows_state &= attention.menu.is_some();
     }
 
     /// Deselects a message that has arrived or was lost.

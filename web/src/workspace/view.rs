@@ -1,23 +1,20 @@
 //! Puts the parts of the page together, as its chrome says.
 
 use super::Workspace;
-use super::column::shown_column;
 use super::first_screen::{self, view_tours};
-use super::place::IN_A_TEXT;
 use super::run::Run;
-use super::visit::Visit;
-use crate::actions::user_actions::UserAction;
+use crate::actions::user_actions::{Tab, UserAction};
 use crate::base::words;
 use crate::browser::live_region::{Announcement, LiveRegion};
 use crate::browser::page_url::ViewOptions;
-use crate::chrome::{self, Chrome, Guide, RunKind, Staged, offers_playground};
-use crate::figure;
+use crate::chrome::{self, Chrome, Guide, Staged, offers_playground};
+use crate::panel::run_data::run_data;
 use crate::reader::{announcer, story::Story};
 use crate::stage::Stage;
 use crate::stage::handling::stage_handling;
 use crate::state::lab_handle::LabHandle;
 use crate::state::tours;
-use crate::swarm::{self, SwarmHandle};
+use crate::swarm;
 use crate::widgets::header::Header;
 use crate::widgets::playback_controls::PlaybackControls;
 use crate::widgets::shared_widgets::start_button;
@@ -25,59 +22,95 @@ use faultline_session::captions::{self, ReaderState};
 use faultline_session::describe;
 use yew::prelude::*;
 
-/// The classes from which the style sheets know the layout.
-pub(super) fn page_class(visit: &Visit, chrome: Chrome, options: &ViewOptions) -> String {
-    let column = shown_column(visit.column, chrome);
-    let story = if visit.run.has_story() { " with-story" } else { "" };
+/// The classes from which the style sheets know the grid and the options.
+pub(super) fn page_class(chrome: Chrome, options: &ViewOptions) -> String {
     let class = match chrome.guide {
-        Guide::Welcome => first_screen::CLASS.to_owned(),
-        Guide::Caption => figure::PAGE_CLASS.to_owned(),
-        // The panel is in the text.
-        Guide::Story if chrome.is_in_text => {
-            let details = if column.shown().is_some() { " with-details" } else { "" };
-            ViewOptions::parse(IN_A_TEXT, false).class() + story + details
-        }
-        Guide::Story => options.class() + story + column.class(options),
-        Guide::Playground => options.class() + " with-playground" + column.class(options),
-        Guide::Script => options.class() + " with-script",
-        Guide::Tour => options.class() + " with-story with-tour",
-        Guide::Silent if chrome.stage == Staged::Question => {
-            options.class() + " with-playground with-ask"
-        }
-        Guide::Silent => options.class(),
+        Guide::Welcome => return first_screen::CLASS.to_owned(),
+        Guide::Caption => "page embed as-figure".to_owned(),
+        _ if chrome.is_in_text => "page embed".to_owned(),
+        _ => options.class(),
     };
-    let compare = if chrome.stage == Staged::Comparison { " with-compare" } else { "" };
-    class + compare + if visit.run.kind() == RunKind::Swarm { " swarm" } else { "" }
+    class + &chrome.grid.class()
 }
 
 impl Workspace {
-    /// The whole page.
+    /// The whole page. Each slot keeps its place in the document, whatever it shows.
     pub(super) fn view_page(&self) -> Html {
         let chrome = self.chrome();
-        let (content, in_text) = match &self.visit().run {
-            Run::Swarm(swarm) => (Some(self.view_swarm(swarm, chrome)), Html::default()),
-            Run::Events(lab) => {
-                let content = match chrome.stage {
-                    Staged::DiagramEditor => self.view_diagram_editor(lab, chrome),
-                    Staged::Question => self.view_question(lab, chrome),
-                    Staged::Picture | Staged::Comparison => Some(self.view_run(lab, chrome)),
-                };
-                let in_text = html! {
-                    if chrome.is_in_text {
-                        { self.view_story(lab, chrome) }{ self.view_panel(lab, chrome) }
-                    }
-                };
-                (content, in_text)
-            }
+        let [said, staged] = match &self.visit().run {
+            Run::Swarm(swarm) => swarm.borrow().view(&self.swarm_props(chrome)),
+            Run::Events(lab) => [self.view_guide(lab, chrome), self.view_staged(lab, chrome)],
         };
+        let guide = html! {
+            <div class="guide">
+                { chrome.has_notices.then(|| self.view_notices(chrome)) }{ said }
+            </div>
+        };
+        // They come last, or the Tab key would pass every event on its way to the picture.
+        let side = [guide, self.view_tabs(chrome)];
+        let ([guide, tabs], in_text) =
+            if chrome.is_in_text { (Default::default(), side) } else { (side, Default::default()) };
         let run = html! {
-            <div class={page_class(self.visit(), chrome, &self.options)}>
+            <div class={page_class(chrome, &self.options)} data-guide={guide_kind(chrome)}
+                data-sheet={self.sheet_state(chrome)}>
                 { self.view_header(chrome) }
-                { content.unwrap_or_default() }
+                { guide }{ staged }
+                { start_button(&self.send, !self.waits_for_click || !chrome.shows_run) }
+                { tabs }
                 <div class="overlays">{ self.view_overlays(chrome) }</div>
             </div>
         };
-        self.view_place(chrome, run, in_text)
+        self.view_place(chrome, run, in_text.into_iter().collect())
+    }
+
+    /// How the guide, the tabs and the tools share their space. None of it moves the stage.
+    fn sheet_state(&self, chrome: Chrome) -> &'static str {
+        let visit = self.visit();
+        match visit.tab(chrome) {
+            Some(_) if visit.sheet.is_pulled_up => "pulled-up",
+            Some(_) if visit.asks_why_in_tab(chrome) => "why",
+            Some(_) => "tab",
+            None if !chrome.is_lesson || visit.sheet.is_unfolded => "resting",
+            // These need the tools.
+            None if chrome.has_toolbar && (visit.tool.is_some() || visit.facts().has_task) => {
+                "task"
+            }
+            None => "folded",
+        }
+    }
+
+    /// What speaks to the reader.
+    fn view_guide(&self, lab: &LabHandle, chrome: Chrome) -> Html {
+        let playing = self.visit().run.is_playing();
+        match chrome.guide {
+            Guide::Silent => None,
+            Guide::Welcome => Some(self.view_first_screen(lab, playing)),
+            Guide::Script => self.view_script_editor(lab, playing),
+            Guide::Tour => self.view_tour(lab, playing),
+            Guide::Caption => self.view_figure(lab),
+            Guide::Playground => Some(self.view_playground(lab, chrome)),
+            Guide::Story => {
+                let story =
+                    self.view_story(lab, chrome).unwrap_or_else(|| match lab.has_program() {
+                        true => Html::default(),
+                        false => self.view_playground(lab, chrome),
+                    });
+                let sentence = chrome.has_sentence.then(|| self.view_sentence(lab));
+                Some(html! { <>{ self.view_code(lab, story, chrome) }{ sentence }</> })
+            }
+        }
+        .unwrap_or_default()
+    }
+
+    /// The stage with its tools and its controls, or what has their place.
+    fn view_staged(&self, lab: &LabHandle, chrome: Chrome) -> Html {
+        match chrome.stage {
+            Staged::DiagramEditor => self.view_diagram_editor(lab, chrome),
+            Staged::Question => self.view_question(lab, chrome),
+            Staged::Comparison => self.view_comparison(lab, chrome),
+            Staged::Picture => Some(self.view_run(lab, chrome)),
+        }
+        .unwrap_or_default()
     }
 
     fn view_header(&self, chrome: Chrome) -> Html {
@@ -99,87 +132,75 @@ impl Workspace {
         }
     }
 
-    fn view_swarm(&self, swarm: &SwarmHandle, chrome: Chrome) -> Html {
-        let (swarm, column) = (swarm.borrow(), self.column());
-        let props = swarm::Props {
+    pub(super) fn swarm_props(&self, chrome: Chrome) -> swarm::Props<'_> {
+        swarm::Props {
             chrome,
             options: &self.options,
-            column,
             carried_from: self.carried_from(),
             can_undo_visit: self.can_undo_visit(),
             glossary: self.glossary,
             send: &self.send,
-        };
-        html! { <>
-            { self.view_panel_with(chrome, |panel| swarm.view_panel(panel, &props)) }
-            { swarm.view(&props) }
-            { start_button(&self.send, !self.waits_for_click) }
-        </> }
+        }
     }
 
-    fn view_story(&self, lab: &LabHandle, chrome: Chrome) -> Html {
-        let telling = lab.telling().filter(|_| chrome.guide == Guide::Story);
-        let Some(telling) = telling else { return Html::default() };
+    fn view_story(&self, lab: &LabHandle, chrome: Chrome) -> Option<Html> {
+        let telling = lab.telling()?;
         let has_playground = offers_playground(lab.kind(), &self.options);
         let story = Story {
             title: &self.visit().run.title(),
             telling,
             explanation: self.view_outcome(lab),
             names: lab.names(),
-            details: self.column().shows_details(),
             offers_why: !self.options.embed && !chrome.is_in_text,
             playground: has_playground.then_some(UserAction::OpenPlayground),
             glossary: self.glossary,
             send: &self.send,
         };
-        story.view()
+        Some(story.view())
     }
 
-    /// The stage with what is around it. It is the same child in all layouts, so it is kept.
     fn view_run(&self, lab: &LabHandle, chrome: Chrome) -> Html {
         let (visit, view_version, send) = (self.visit(), self.view_version, &self.send);
-        let (playing, in_text) = (visit.run.is_playing(), chrome.is_in_text);
-        let (column, controls) = match chrome.guide {
-            Guide::Welcome => (Some(self.view_first_screen(lab, playing)), Some(view_tours())),
-            Guide::Script => (self.view_script_editor(lab, playing), None),
-            Guide::Tour => (self.view_tour(lab, playing), self.view_presenter(lab)),
-            Guide::Caption => (None, self.view_figure(lab)),
-            Guide::Story | Guide::Playground | Guide::Silent => {
-                let story = if in_text { Html::default() } else { self.view_story(lab, chrome) };
-                let column = html! { <>
-                    { self.view_code(lab, story, chrome) }
-                    { self.view_playground(lab, chrome) }
-                </> };
-                let controls = html! { <>
-                    { self.view_sentence(lab) }
-                    <PlaybackControls lab={lab.clone()} {view_version} {playing} {in_text}
-                        editable={chrome.has_toolbar} can_undo_visit={self.can_undo_visit()}
-                        playback_refs={self.playback_refs.clone()} send={send.clone()} />
-                </> };
-                (Some(column), Some(controls))
+        let (playing, attention) = (visit.run.is_playing(), &visit.attention);
+        let state = run_data::loaded().filter(|_| attention.shows_state);
+        let state = state.map(|chunk| (chunk.state)(&self.panel(lab, chrome)));
+        // Without the tab *Events*, these are on the stage.
+        let has_no_tab = !chrome.tabs.has(Tab::Events);
+        html! { <>
+            <Stage lab={lab.clone()} {view_version} selection={self.selection()} {chrome}
+                tool={visit.tool} menu={attention.menu} allowed={self.allowed(lab, chrome)}
+                node_offers={self.node_offers(lab)} {playing} {state}
+                has_handling={stage_handling::loaded().is_some()} escape_count={self.escape_count}
+                actions={self.view_actions(lab)} lower_view={visit.view}
+                hint_slot={self.hint_slot.clone()} send={send.clone()}>
+                { self.view_below_graph(lab, playing) }
+                { has_no_tab.then(|| self.view_inboxes(lab, chrome)).flatten() }
+                { has_no_tab.then(|| self.view_why(lab, chrome)).flatten() }
+            </Stage>
+            { self.view_time(lab, chrome) }
+            if !matches!(chrome.guide, Guide::Welcome | Guide::Script) {
+                { self.view_live_regions(lab, playing) }
             }
-        };
-        let stage = || {
-            let attention = &visit.attention;
-            html! { <>
-                <Stage lab={lab.clone()} {view_version} selection={self.selection()} {chrome}
-                    tool={visit.tool} menu={attention.menu} allowed={self.allowed(lab, chrome)}
-                    answer={attention.answer.clone()} node_offers={self.node_offers(lab)}
-                    {playing} has_handling={stage_handling::loaded().is_some()}
-                    escape_count={self.escape_count} send={send.clone()}
-                    actions={self.view_actions(lab)} lower_view={visit.view} />
-                { self.view_why(lab, chrome).unwrap_or_else(|| self.view_below_graph(lab, playing)) }
-                { start_button(send, !self.waits_for_click) }
-                { controls.unwrap_or_default() }
-                if !matches!(chrome.guide, Guide::Welcome | Guide::Script) {
-                    { self.view_live_regions(lab, playing) }
-                }
-            </> }
-        };
-        let main = self.view_comparison(lab, chrome).unwrap_or_else(stage);
-        // It comes last, or the Tab key would pass every event on its way to the picture.
-        let panel = if in_text { Html::default() } else { self.view_panel(lab, chrome) };
-        html! { <>{ column.unwrap_or_default() }{ main }{ panel }</> }
+        </> }
+    }
+
+    /// What is below the stage.
+    fn view_time(&self, lab: &LabHandle, chrome: Chrome) -> Option<Html> {
+        match chrome.guide {
+            Guide::Welcome => Some(view_tours()),
+            Guide::Tour | Guide::Script => self.view_presenter(lab),
+            _ if !chrome.grid.has_time => None,
+            _ => {
+                let until = stage_handling::loaded().filter(|_| chrome.has_toolbar);
+                Some(html! {
+                    <PlaybackControls lab={lab.clone()} view_version={self.view_version}
+                        playing={self.visit().run.is_playing()} in_text={chrome.is_in_text}
+                        editable={chrome.has_toolbar} can_undo_visit={self.can_undo_visit()}
+                        run_until={until.map(|chunk| (chunk.run_until)(lab, &self.send))}
+                        playback_refs={self.playback_refs.clone()} send={self.send.clone()} />
+                })
+            }
+        }
     }
 
     fn view_live_regions(&self, lab: &LabHandle, playing: bool) -> Html {
@@ -206,5 +227,17 @@ impl Workspace {
         // The playground announces its own sentences.
         let is_news = row.mark.is_some() && self.playground().is_none();
         (!playing || is_news).then_some(Announcement { number, text: row.text })
+    }
+}
+
+/// How much space the guide needs.
+fn guide_kind(chrome: Chrome) -> &'static str {
+    match chrome.guide {
+        _ if chrome.hides_guide => "hidden",
+        Guide::Silent => "hidden",
+        Guide::Script => "script",
+        Guide::Tour => "lesson tour",
+        _ if chrome.is_lesson => "lesson",
+        _ => "brief",
     }
 }

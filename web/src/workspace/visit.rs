@@ -9,11 +9,10 @@ use crate::actions::course_place::CoursePlace;
 use crate::actions::user_actions::{LowerView, OtherRun, Selection, Tool};
 use crate::base::words;
 use crate::browser::live_region::Announcement;
-use crate::chrome::{self, Mode, RunFacts, RunKind, Section};
+use crate::chrome::{self, Mode, RunFacts, RunKind, Section, Sheet};
 use crate::concepts;
 use crate::opening::link_writing::link_writer;
 use crate::script_editor::script_editor;
-use crate::state::column::Column;
 use crate::state::lab_handle::LabHandle;
 use crate::state::tours::LISTINGS;
 use crate::tour::tour;
@@ -21,8 +20,8 @@ use crate::why::Question;
 use faultline_explain::settings::Setting;
 use faultline_kernel::Time;
 use faultline_scenario::link;
-use faultline_session::Command;
 use faultline_session::captions::ReaderState;
+use faultline_session::{Command, Session};
 use std::rc::Rc;
 
 /// A run, with everything that the reader has opened, chosen or been told about it.
@@ -33,8 +32,8 @@ pub(super) struct Visit {
     /// Its place in a course.
     pub(super) course: Option<Rc<CoursePlace>>,
     pub(super) trail: Trail,
-    pub(super) column: Column,
-    /// The view below the graph.
+    pub(super) sheet: Sheet,
+    /// The view that shares the stage with the picture.
     pub(super) view: Option<LowerView>,
     pub(super) tool: Option<Tool>,
     /// What *Why?* is about, if it is open.
@@ -57,6 +56,10 @@ pub(super) struct Attention {
     pub(super) menu: Option<Selection>,
     /// What the open panel shows while there is no card.
     pub(super) inspected: Option<Selection>,
+    /// Whether the open card shows the state of its subject.
+    pub(super) shows_state: bool,
+    /// The words of the setting that *Find* has led to.
+    pub(super) wanted_setting: Option<String>,
     /// The run that was chosen for *Two runs*.
     pub(super) beside: Option<OtherRun>,
     /// Why the last action had no effect. Its text is empty if it had one.
@@ -100,7 +103,7 @@ pub(super) struct Detour {
 
 impl Visit {
     /// A visit in which the reader has done nothing yet.
-    pub(super) fn new(run: Run, mode: Mode, origin: Origin, column: Column) -> Self {
+    pub(super) fn new(run: Run, mode: Mode, origin: Origin) -> Self {
         let view = run.lab().and_then(|lab| lab.read(|session| session.story().opens_view()));
         Self {
             run,
@@ -108,7 +111,7 @@ impl Visit {
             origin,
             course: None,
             trail: Trail::default(),
-            column,
+            sheet: Sheet::default(),
             view: view.map(LowerView::from),
             tool: None,
             why: None,
@@ -122,7 +125,11 @@ impl Visit {
     }
 
     pub(super) fn facts(&self) -> RunFacts {
+        let read = |fact: fn(&Session) -> bool| self.run.lab().is_some_and(|lab| lab.read(fact));
         RunFacts {
+            has_task: read(|session| session.story().sets_task()),
+            has_inboxes: read(|session| session.timeline().simulated_network().holding()),
+            is_unfolded: self.sheet.is_unfolded,
             kind: self.run.kind(),
             has_story: self.run.has_story(),
             is_in_playground: self.own_run.is_shown_whole,

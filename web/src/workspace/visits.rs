@@ -60,14 +60,14 @@ impl Visits {
         match &target {
             Some(target) if request.route != Route::Along => {
                 next.trail = target.trail.clone();
-                next.column = target.column.unwrap_or(next.column);
+                next.sheet = target.sheet;
             }
             Some(_) => {}
             None => next.continue_from(&self.shown, &left, request, options),
         }
         let mut visit = std::mem::replace(&mut self.shown, next);
         visit.pause.interrupted = visit.pause.interrupted.take().or(visit.run.pause());
-        visit.attention.menu = None;
+        (visit.attention.menu, visit.attention.shows_state) = (None, false);
         if let (Some(lab), Some(next)) = (visit.run.lab(), self.shown.run.lab()) {
             next.take_stage_from(lab);
         }
@@ -146,8 +146,8 @@ impl Visit {
         options: &ViewOptions,
     ) {
         self.trail = earlier.trail_to(left, request, options);
-        if request.route == Route::Replay {
-            self.column = earlier.column;
+        if request.route == Route::Replay || earlier.goes_on_in_tour(request) {
+            self.sheet = earlier.sheet;
         }
         match (&self.run, &earlier.run) {
             (Run::Swarm(swarm), Run::Swarm(earlier)) if request.route == Route::Replay => {
@@ -230,7 +230,7 @@ impl Visit {
             has_work,
             origin: self.stored_origin(),
             trail: self.trail.clone(),
-            column: Some(self.column),
+            sheet: self.sheet,
             position: departure.position,
             visit: None,
         }

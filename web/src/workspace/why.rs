@@ -22,7 +22,6 @@ impl Workspace {
         if event.is_some() && lab.read(|session| session.playback().playing()) {
             self.command(lab, Command::Pause);
         }
-        self.visits.shown.column.fold();
         let asked_at = lab.read(|session| session.timeline().event_count());
         self.visits.shown.why = Some(Question { event, asked_at, card: None });
     }
@@ -34,7 +33,7 @@ impl Workspace {
         self.visits.shown.why = self.visit().why.map(|question| Question { card, ..question });
     }
 
-    /// The panel, if it is open. It takes the place of any other view below the graph.
+    /// The panel, if it is open.
     pub(super) fn view_why(&self, lab: &LabHandle, chrome: Chrome) -> Option<Html> {
         let (chunk, question) = why_panel::loaded().zip(self.visit().why)?;
         let (lab, send) = (lab.clone(), self.send.clone());

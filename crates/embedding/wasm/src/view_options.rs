@@ -43,7 +43,7 @@ pub struct ViewOptions {
     pub looped: bool,
     /// The panels and texts around the diagram.
     pub panels: VisiblePanels,
-    /// Whether the panels and the playback controls are shown beside a story from the start.
+    /// Whether the address names panels, so that their tab is open from the start, also in a story.
     pub details: bool,
     /// Whether to show single steps instead of continuous motion.
     pub reduced_motion: bool,
@@ -68,12 +68,18 @@ pub struct InvalidOption {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct VisiblePanels {
     library: bool,
-    inspector: bool,
-    properties: bool,
-    events: bool,
-    captions: bool,
-    sentence: bool,
-    playground: bool,
+    /// The state of a node, on its card.
+    pub inspector: bool,
+    /// The tab *Guarantees*.
+    pub properties: bool,
+    /// The tab *Events*, with every message and timer.
+    pub events: bool,
+    /// The story, in the guide.
+    pub captions: bool,
+    /// The latest event, in the guide.
+    pub sentence: bool,
+    /// The journal and *Setup*.
+    pub playground: bool,
     /// Whether a caption and one row of controls take the place of all the others.
     figure: bool,
 }
@@ -99,7 +105,7 @@ impl VisiblePanels {
         Some(panels)
     }
 
-    /// Whether any of them is a part of *Details*.
+    /// Whether any of them shows the data of the run.
     pub const fn has_column(self) -> bool {
         self.inspector || self.properties || self.events
     }

@@ -31,7 +31,7 @@ pub(super) fn svg(lab: &LabHandle, style: Style) -> String {
     let viewport = lab.with_painter(|painter| painter.viewport);
     let size = viewport.map_or(STAGE_SIZE, |viewport| viewport.picture_size());
     let in_sight = viewport.map_or(Rect::at(Point::default(), size), |it| it.in_sight());
-    let below = document().query_selector(".lower-view").ok().flatten();
+    let below = document().query_selector(".lower-view, .why").ok().flatten();
     let below = below
         .filter(|view| view.client_width() > 0)
         .map(|view| copy_view(&view, style.has_background));

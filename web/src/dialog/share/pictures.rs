@@ -169,7 +169,8 @@ fn button<W: Future<Output = ()> + 'static>(
 fn changed_view(run: &Run) -> Option<LabHandle> {
     let lab = run.lab()?;
     let is_zoomed = lab.with_painter(|painter| painter.viewport.zoom > 1.0).unwrap_or_default();
-    let has_view = matches!(gloo::utils::document().query_selector(".lower-view"), Ok(Some(_)));
+    let has_view =
+        matches!(gloo::utils::document().query_selector(".lower-view, .why"), Ok(Some(_)));
     (is_zoomed || has_view).then(|| lab.clone())
 }
 

@@ -108,7 +108,7 @@ fn surroundings(props: &HandlingProps, painter: &Painter, size: Point) -> Option
     }
     // Zooming may have moved some of it out of sight, and on a phone a pane hides all of it.
     let stage_area = Rect::at(Point::default(), painter.viewport.size);
-    let pane = layer.parent_element()?.query_selector(".lower-view").ok()?;
+    let pane = layer.parent_element()?.query_selector(".lower-view, .why").ok()?;
     let pane = pane.map(|pane| element_place(&pane, &scene)).unwrap_or_default();
     kept.retain(|rect| rect.gap_to(stage_area) < 0.0 && !pane.encloses(*rect));
     kept.extend(below);

@@ -165,11 +165,7 @@ fn on_subject(stage: &Props, subject: Selection, is_by_key: bool) -> Vec<UserAct
     let menu = vec![UserAction::Select(Some(subject))];
     // Beside the target of a move, a click may only have missed that.
     let may_have_missed = !allowed.awaited.is_empty() && can_inspect(stage);
-    if allowed.permits.is_none()
-        || subject.is_only_read()
-        || allowed.inspection == Inspection::Open
-        || may_have_missed
-    {
+    if allowed.permits.is_none() || subject.is_only_read() || may_have_missed {
         return menu;
     }
     let mut offers = offers::of(stage, subject).unwrap_or_default();

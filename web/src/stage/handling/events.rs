@@ -59,7 +59,9 @@ impl Handling {
     /// Returns whether the view has changed.
     pub(super) fn handle(&mut self, ctx: &Context<Self>, event: &Event) -> bool {
         let props = ctx.props();
-        if clicks::can_inspect(&props.stage) && closest(event, ".stage, .lower-view").is_some() {
+        if clicks::can_inspect(&props.stage)
+            && closest(event, ".stage, .lower-view, .why").is_some()
+        {
             self.menu.facts.load(ctx);
         }
         match event.type_().as_str() {

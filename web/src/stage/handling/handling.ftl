@@ -2,8 +2,9 @@
 
 page-view-menu = View
 page-view-named = View: { $view }
-page-view-sequence = Sequence diagram
-page-view-table = Table of all nodes
+page-views = Views
+page-view-sequence = Sequence
+page-view-state = State
 page-view-algorithm = Algorithm
 page-magnify = Zoom in on the diagram
 page-reduce = Zoom out of the diagram
@@ -22,7 +23,6 @@ page-link-heal-one = Heal { $from } → { $to }
 
 # Menus and answers
 page-actions-more = More
-page-actions-inspect = Details
 page-actions-catch = Catch a message
 page-actions-next = Next message
 page-card = Selection
@@ -78,9 +78,9 @@ page-side-of = Move to the side of { $node }
 page-heal-between = Heal the partition between { $one } and { $other }
 page-heal-here = Heal the partition
 
-# Step by step
+# Deliver by hand
 page-inboxes = Inboxes
-page-inboxes-about = Time stands still. Click a message below to deliver it, or a timer to fire it.
+page-inboxes-about = Time stands still. Click a message to deliver it, or a timer to fire it.
 page-inboxes-held = Messages wait until you click them. Timers keep running.
 page-inboxes-more = { $count ->
     [one] One more node is waiting.

@@ -1,5 +1,5 @@
-//! The strip below the picture while messages are held: a column for each node, with its timers
-//! and the messages that wait for it.
+//! The inboxes of *Deliver by hand*: a column for each node, with its timers and the messages that
+//! wait for it.
 
 use crate::actions::user_actions::{Selection, UserAction};
 use crate::base::node_names::NodeNames;
@@ -11,13 +11,12 @@ use faultline_kernel::NodeId;
 use faultline_scenario::Input;
 use faultline_session::{Command, Session, StoryPhase, captions};
 use faultline_sim::MessageId;
-use web_sys::Element;
 use yew::prelude::*;
 
-/// Up to this many nodes each have a column. Of more, the busy ones share the columns that fit.
+/// Up to this many nodes each have a column. Of more, the busy ones share them.
 const OWN_COLUMNS_MAX: usize = 12;
-/// The least width of a shared column, in pixels.
-pub(super) const COLUMN_WIDTH: f32 = 150.0;
+/// How many columns they share otherwise.
+const SHARED_COLUMNS: usize = 6;
 /// How many timers and messages a column lists.
 const TIMERS_MAX: usize = 8;
 const MESSAGES_MAX: usize = 40;
@@ -27,8 +26,6 @@ pub(super) struct Props {
     pub(super) lab: LabHandle,
     pub(super) view_version: ViewVersion,
     pub(super) selection: Option<Selection>,
-    /// How many shared columns fit.
-    pub(super) capacity: usize,
     pub(super) send: Callback<UserAction>,
 }
 
@@ -40,10 +37,6 @@ pub(super) struct Inboxes {
     /// The column in which the reader is working, and its rows at the last click. These keep their
     /// positions when they are done, so nothing moves under the pointer or loses the focus.
     in_use: Option<(NodeId, Vec<Row>)>,
-    /// The element that scrolls if the columns do not fit, and the node that it last brought in
-    /// sight.
-    scroller: NodeRef,
-    revealed: Option<NodeId>,
 }
 
 /// A message or a timer.
@@ -94,22 +87,6 @@ impl Component for Inboxes {
         true
     }
 
-    /// Brings the selected node's inbox in sight, or else the first one that has a message.
-    fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
-        let node = match ctx.props().selection {
-            Some(Selection::Node(node)) => Some(node),
-            _ => self.inboxes.iter().find(|it| !it.messages.is_empty()).map(|it| it.node),
-        };
-        if std::mem::replace(&mut self.revealed, node) != node
-            && self.in_use.is_none()
-            && let Some(index) = self.columns.iter().position(|it| Some(*it) == node)
-            && let Some(scroller) = self.scroller.cast::<Element>()
-        {
-            let width = scroller.scroll_width() / self.column_count(ctx.props()) as i32;
-            scroller.set_scroll_left(width * index as i32);
-        }
-    }
-
     fn view(&self, ctx: &Context<Self>) -> Html {
         if self.inboxes.is_empty() {
             return Html::default();
@@ -139,8 +116,8 @@ impl Component for Inboxes {
                     { button_for_all(send, "page-inboxes-deliver", deliveries) }
                     { button_for_all(send, "page-inboxes-drop", drops) }
                 </div>
-                <div class="inbox-columns" tabindex="0" ref={self.scroller.clone()}>
-                    { for (0..self.column_count(ctx.props())).map(column) }
+                <div class="inbox-columns">
+                    { for (0..self.column_count()).map(column) }
                 </div>
             </section>
         }
@@ -159,10 +136,10 @@ impl Inboxes {
         }
     }
 
-    fn column_count(&self, props: &Props) -> usize {
+    fn column_count(&self) -> usize {
         match self.inboxes.len() {
             count @ ..=OWN_COLUMNS_MAX => count,
-            _ => props.capacity.max(2),
+            _ => SHARED_COLUMNS,
         }
     }
 
@@ -177,7 +154,7 @@ impl Inboxes {
         wanted.sort_by_key(|inbox| {
             (!is_wanted(inbox), inbox.messages.is_empty(), !self.columns.contains(&inbox.node))
         });
-        let count = self.column_count(props);
+        let count = self.column_count();
         let wanted: Vec<NodeId> = wanted.iter().take(count).map(|inbox| inbox.node).collect();
         self.columns.truncate(count);
         for node in &wanted {

@@ -2,7 +2,7 @@
 
 use super::offers;
 use crate::actions::allowed::{Inspection, Offer};
-use crate::actions::user_actions::{Dialog, Panel, Selection, UserAction};
+use crate::actions::user_actions::{Dialog, Selection, UserAction};
 use crate::base::words;
 use crate::stage::Props;
 use crate::widgets::icons::Icon;
@@ -108,10 +108,6 @@ fn further_items(stage: &Props, subject: Selection, event: Option<u32>) -> Vec<I
         }
         Selection::Message(_) | Selection::Sent(_) | Selection::Client(_) => {}
         Selection::Centre(_) | Selection::Link(..) => return items,
-    }
-    if allowed.inspection >= Inspection::State && !subject.is_only_read() {
-        let open = vec![UserAction::ShowPanel(Some(Panel::Details))];
-        add("page-actions-inspect", Choice::Send(open));
     }
     if allowed.inspection >= Inspection::Causes && event.is_some() {
         add("page-why", send(UserAction::Explain(event)));

@@ -18,7 +18,7 @@ impl Handling {
     pub(super) fn key(&mut self, props: &HandlingProps, event: &KeyboardEvent) -> bool {
         self.menu.follows_keys = true;
         // A text field keeps all other keys to itself.
-        if event.key() == "Escape" && closest(event, ".card-form input").is_some() {
+        if event.key() == "Escape" && closest(event, ".actions input").is_some() {
             event.stop_propagation();
             props.stage.send.emit(UserAction::CloseMenu);
         }

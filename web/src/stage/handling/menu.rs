@@ -4,6 +4,7 @@ use super::items::{self, Choice, Item};
 use super::offers::{self, Offers};
 use super::shown_facts::ShownFacts;
 use super::{Handling, HandlingProps, Msg, card_place, closest, placement};
+use crate::actions::allowed::Inspection;
 use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::{Selection, UserAction};
 use crate::base::words;
@@ -81,7 +82,7 @@ impl Menu {
                 </div>
                 <div class="actions-row">
                     <>{ for items.into_iter().map(button) }</>
-                    if !more.is_empty() {
+                    if !more.is_empty() || has_state(stage) {
                         <button type="button" aria-expanded={self.is_expanded.to_string()}
                             onclick={ctx.link().callback(|_| Msg::Choose(Choice::More))}>
                             { icon_of_path(MORE_ICON) }{ words::plain("page-actions-more") }
@@ -90,7 +91,14 @@ impl Menu {
                 </div>
                 if self.is_expanded {
                     <div class="actions-more" ref={self.list.clone()}>
-                        { for more.into_iter().map(|item| button(Item { icon: None, ..item })) }
+                        <div class="more-actions">
+                            { for more.into_iter().map(|item| button(Item { icon: None, ..item })) }
+                        </div>
+                        if has_state(stage) {
+                            <div class="card-state" aria-busy={stage.state.is_none().to_string()}>
+                                { stage.state.clone() }
+                            </div>
+                        }
                     </div>
                 }
                 { close_button(stage.send.reform(|_| UserAction::CloseMenu)) }
@@ -195,7 +203,10 @@ impl Menu {
 
     /// A click outside the picture does its own work first, which may need the menu's subject.
     pub(super) fn begin_click(&mut self, stage: &Props, event: &Event) {
-        let is_outside = closest(event, ".actions, .scene > .picture, .node-list").is_none();
+        // A reader may watch the state of a node from step to step.
+        let is_step = stage.state.is_some() && closest(event, ".steps > :not(.play)").is_some();
+        let is_outside =
+            !is_step && closest(event, ".actions, .scene > .picture, .node-list").is_none();
         self.left_behind = if is_outside { stage.menu } else { None };
     }
 
@@ -208,9 +219,16 @@ impl Menu {
     }
 }
 
+/// Whether the open card has the state of its subject under *More*.
+pub(super) fn has_state(stage: &Props) -> bool {
+    stage.chrome.has_state
+        && stage.allowed.inspection >= Inspection::State
+        && matches!(stage.menu, Some(Selection::Node(_) | Selection::Message(_)))
+}
+
 /// If the reader turns from the menu to a panel, that panel keeps showing the menu's subject.
 pub(super) fn hand_to_panel(stage: &Props, event: &Event) {
-    if let Some(subject) = closest(event, ".column-panel, .code-panel").and(stage.menu) {
+    if let Some(subject) = closest(event, ".tabs, .code-panel").and(stage.menu) {
         stage.send.emit(UserAction::Inspect(subject));
     }
 }

@@ -1,11 +1,10 @@
-//! Handling the stage: what pointers, the wheel and keys do there, the menus, the answers,
+//! Handling the stage: what pointers, the wheel and keys do there, the cards, the views,
 //! the inboxes, the tooltip, and the picture as text.
 //!
 //! The first picture needs none of it, so it is a chunk. That is loaded soon after the page is
 //! built, or when a pointer or the focus comes near; what a pointer did until then is not lost.
 
 mod aim;
-mod answer;
 mod card_place;
 mod card_form;
 mod centre_buttons;
@@ -27,7 +26,7 @@ mod offers;
 mod picture_text;
 mod placement;
 mod rings;
-mod same_arrangement;
+mod run_until;
 mod scrolling;
 mod shown_facts;
 mod sides;
@@ -36,16 +35,19 @@ mod tooltip;
 mod view_menu;
 mod zoom;
 
-use crate::actions::user_actions::UserAction;
+use crate::actions::user_actions::{Selection, UserAction};
 use crate::base::words;
 use crate::browser::chunk::chunk;
 use crate::browser::mount_page;
+use crate::chrome::Guide;
 use crate::diagram::geometry::{Point, Rect};
 use crate::diagram::highlights::Highlights;
 use crate::diagram::stroke_effect::StrokeEffect;
 use crate::diagram::svg_element::toggle;
 use crate::diagram::viewport::Viewport;
+use crate::state::lab_handle::{LabHandle, ViewVersion};
 use faultline_kernel::NodeId;
+use faultline_session::describe;
 use gestures::Press;
 use gloo::events::EventListener;
 
@@ -61,9 +63,14 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The function that the stage calls once it is loaded.
+/// The functions that the page calls once it is loaded.
 pub(crate) struct HandlingChunk {
     pub(super) view: fn(HandlingProps) -> Html,
+    pub(crate) inboxes: fn(LabHandle, ViewVersion, Option<Selection>, Callback<UserAction>) -> Html,
+    /// *Play until*.
+    pub(crate) run_until: fn(&LabHandle, &Callback<UserAction>) -> Html,
+    /// Whether a property that was promised is violated at this moment.
+    pub(crate) has_violation: fn(&LabHandle) -> bool,
 }
 
 static HANDLING: HandlingChunk = HandlingChunk {
@@ -76,6 +83,22 @@ static HANDLING: HandlingChunk = HandlingChunk {
             });
         }
         html! { <Handling ..props /> }
+    },
+    inboxes: |lab, view_version, selection, send| {
+        add_styles_and_texts();
+        html! { <Inboxes {lab} {view_version} {selection} {send} /> }
+    },
+    run_until: |lab, send| {
+        let version = (lab.view_version().epoch, lab.read(|session| session.timeline().nodes()));
+        html! { <run_until::RunUntil lab={lab.clone()} {version} send={send.clone()} /> }
+    },
+    has_violation: |lab| {
+        lab.read(|session| {
+            let timeline = session.timeline();
+            let mut broken =
+                describe::properties(timeline).into_iter().filter_map(|row| row.broken);
+            broken.any(|violation| describe::was_promised(timeline, violation.event))
+        })
     },
 };
 
@@ -125,9 +148,6 @@ struct Handling {
     picked: Vec<NodeId>,
     centre_buttons: centre_buttons::CentreButtons,
     heal_buttons: heal_buttons::HealButtons,
-    arrangement: same_arrangement::SameArrangement,
-    /// How many inboxes fit side by side.
-    inbox_capacity: usize,
 
     listeners: Vec<EventListener>,
 }
@@ -168,7 +188,12 @@ impl Component for Handling {
                 match choice {
                     Choice::Send(actions) => ctx.props().carry_out(actions),
                     Choice::Catch(node) => self.await_message(ctx.props(), node),
-                    Choice::More => self.menu.is_expanded ^= true,
+                    Choice::More => {
+                        self.menu.is_expanded ^= true;
+                        if self.menu.is_expanded && menu::has_state(&ctx.props().stage) {
+                            ctx.props().stage.send.emit(UserAction::ShowState);
+                        }
+                    }
                 }
                 true
             }
@@ -231,23 +256,12 @@ impl Component for Handling {
         let fill = |slot: &NodeRef, content: Html| {
             slot.cast().map(|slot| create_portal(content, slot)).unwrap_or_default()
         };
-        let mut controls = self.view_menu(ctx);
-        if stage.chrome.has_toolbar {
-            let inboxes = html! {
-                <Inboxes lab={stage.lab.clone()} view_version={stage.view_version}
-                    selection={stage.selection} capacity={self.inbox_capacity}
-                    send={ctx.props().send_unfiltered.clone()} />
-            };
-            controls = html! {
-                <>
-                    { fill(&slots.view_menu, controls) }
-                    { fill(&slots.hint, self.view_hint(stage)) }
-                    { fill(&slots.inboxes, inboxes) }
-                </>
-            };
-        } else if stage.has_only_views() {
-            controls = fill(&slots.view_menu, controls);
-        }
+        let views = match self.view_menu(ctx) {
+            views if stage.has_tools_row() => fill(&slots.view_menu, views),
+            // Where the options leave the row out, the menu is in a corner of the picture.
+            views if stage.chrome.has_timeline && stage.chrome.guide != Guide::Caption => views,
+            _ => Html::default(),
+        };
         html! {
             <>
                 if stage.menu.is_some() {
@@ -257,10 +271,10 @@ impl Component for Handling {
                         </section>
                     }) }
                 }
-                <answer::Answer lab={stage.lab.clone()} answer={stage.answer.clone()} />
                 { self.centre_buttons.view(ctx.props()) }
                 { self.heal_buttons.view(ctx.props()) }
-                { controls }
+                { views }
+                { fill(&stage.hint_slot, self.view_hint(stage)) }
                 <p class="stroke-effect" hidden={effect.is_none()}>{ effect }</p>
                 { hint::view_keys(stage) }
                 { self.tooltip.view() }
@@ -275,14 +289,12 @@ impl Handling {
     /// Rings and buttons go where the marks are now.
     fn follow_picture(&mut self, ctx: &Context<Self>) -> bool {
         let props = ctx.props();
-        self.arrangement.follow(props);
         self.set_pace(props);
         self.draw_rings(props);
 
-        let shown = |it: &Self| (it.zoom.to_bits(), it.inbox_capacity);
+        let shown = |it: &Self| it.zoom.to_bits();
         let (before, viewport) = (shown(self), props.viewport());
         self.zoom = viewport.zoom;
-        self.inbox_capacity = (viewport.size.x / inboxes::COLUMN_WIDTH) as usize;
         (self.heal_buttons.follow(props) | self.centre_buttons.follow(props))
             || shown(self) != before
     }

@@ -123,16 +123,6 @@ pub(super) fn as_before(
     places.find(|place| has_stayed && around.hidden_by(*place) <= 0.0)
 }
 
-/// The top left corner for a sentence of this size, at the top or the bottom of the picture.
-pub(super) fn at_edge(painter: &Painter, size: Point) -> Point {
-    let (area, obstacles) = (area(painter), obstacles(painter));
-    let places = [area.centre().x, area.right, area.left].map(|x| {
-        [area.top, area.bottom].map(|y| Rect::around(Point::new(x, y), size).moved_into(area))
-    });
-    let place = cheapest(places.as_flattened(), &|place| cost(place, &obstacles));
-    Point::new(place.left, place.top)
-}
-
 fn cheapest(places: &[Rect], cost: &dyn Fn(Rect) -> f32) -> Rect {
     let costs = places.iter().map(|place| (cost(*place), *place));
     costs.min_by(|a, b| a.0.total_cmp(&b.0)).unwrap_or_default().1

@@ -1,14 +1,14 @@
-//! The menu *View*: the protocol's pictures, the views below them, the details, and the zoom.
+//! The four views, and beside them the menu with the protocol's other pictures and the zoom.
 
 use super::{Handling, closest, zoom};
 use crate::actions::allowed::Inspection;
 use crate::actions::keyboard_shortcuts::focus;
-use crate::actions::user_actions::{LowerView, Panel, UserAction};
+use crate::actions::user_actions::{LowerView, UserAction};
 use crate::base::words;
 use crate::browser::run_chunks::{figures, sequence_diagram};
+use crate::chrome::RunKind;
 use crate::stage::Props;
 use crate::state::lab_handle::LabHandle;
-use crate::widgets::icons::{Icon, icon};
 use crate::widgets::shared_widgets::drop_down;
 use faultline_explain::why;
 use faultline_picture::sequence::VIEW as SEQUENCE_VIEW;
@@ -17,110 +17,131 @@ use faultline_session::describe;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-/// How many pictures a playground offers before *More*.
-const PICTURES_MAX: usize = 4;
+/// The id of the picture that has the logs of a protocol.
+const LOGS_VIEW: &str = "logs";
+
+/// Something that the stage can show.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum View {
+    /// One of the protocol's pictures, by its id.
+    Picture(&'static str),
+    /// A second view beside the picture.
+    Second(LowerView),
+}
+
+/// The views of a run with their names: at most four that are always in sight, and the others.
+fn views(stage: &Props) -> [Vec<(View, String)>; 2] {
+    let pictures = stage.lab.read(|session| describe::views(session.timeline()));
+    let has_picture = |id: &str| pictures.iter().any(|(own, _)| *own == id);
+    let (kind, has_second) = (stage.lab.kind(), stage.allowed.inspection >= Inspection::State);
+    let is_simulated = matches!(kind, RunKind::Library | RunKind::Program);
+    let named = |view, id| (view, words::plain(id));
+    let second =
+        |view, id, is_listed| (has_second && is_listed).then(|| named(View::Second(view), id));
+    let main = [
+        pictures.first().map(|(id, name)| (View::Picture(id), name.clone())),
+        match has_picture(LOGS_VIEW) {
+            true => Some(named(View::Picture(LOGS_VIEW), "page-logs")),
+            false => second(LowerView::Logs, "page-view-state", kind == RunKind::Library),
+        },
+        match pictures.len() > 1 {
+            true => Some(named(View::Picture(SEQUENCE_VIEW), "page-view-sequence")),
+            false => second(LowerView::SpaceTime, "page-view-sequence", true),
+        },
+        second(LowerView::Chart, "page-chart", is_simulated),
+    ];
+    // Each is left out where a picture or *Compare* has the same.
+    let others = [
+        second(LowerView::SpaceTime, "page-space-time", pictures.len() > 1),
+        second(
+            LowerView::Clients,
+            "page-clients",
+            !has_picture("clients") && !has_picture("history"),
+        ),
+        second(LowerView::Comparison, "page-compare", is_simulated && !compares(stage)),
+    ];
+    let own = pictures.iter().skip(1).filter(|(id, _)| *id != LOGS_VIEW);
+    let own = own.map(|(id, name)| (View::Picture(id), name.clone()));
+    [main.into_iter().flatten().collect(), own.chain(others.into_iter().flatten()).collect()]
+}
+
+/// Whether *Compare* is offered.
+fn compares(stage: &Props) -> bool {
+    stage.chrome.has_toolbar
+        && stage.chrome.may.ask
+        && stage.allowed.inspection >= Inspection::State
+}
 
 impl Handling {
     pub(super) fn view_menu(&self, ctx: &Context<Self>) -> Html {
-        let (lab, send) = (&ctx.props().stage.lab, &ctx.props().stage.send);
-        let (views, shown) = lab.read(|session| {
-            (describe::views(session.timeline()), session.story().view_id().to_owned())
-        });
-        let writes_lines = ctx.props().stage.writes_lines();
-        let sequence = (SEQUENCE_VIEW, words::plain("page-view-sequence"));
-        let name = match views.iter().chain([&sequence]).find(|(id, _)| *id == shown) {
-            Some((_, view)) => words::say("page-view-named", &[("view", view.as_str().into())]),
-            None => words::plain("page-view-menu"),
+        let stage = &ctx.props().stage;
+        let picture = stage.lab.read(|session| session.story().view_id().to_owned());
+        let is_shown = |view: &View| match *view {
+            View::Picture(id) => id == picture && stage.lower_view.is_none(),
+            View::Second(second) => stage.lower_view == Some(second),
         };
-        let choice = |(id, name): (&'static str, String)| {
-            let (lab, send) = (lab.clone(), send.clone());
-            let onclick = move |event: MouseEvent| {
-                close(&event);
-                if writes_lines {
-                    send.emit(UserAction::WriteView(id));
-                } else {
-                    spawn_local(show(lab.clone(), send.clone(), id));
-                }
-            };
+        let button = |(view, name): &(View, String)| {
             html! {
-                <button type="button" aria-current={(id == shown).then_some("true")} {onclick}>
-                    { name }
-                </button>
+                <button type="button" aria-current={is_shown(view).then_some("true")}
+                    onclick={choose(stage, *view)}>{ name }</button>
             }
         };
-        let label = html! {
-            <>
-                <span class="view-name">{ name.clone() }</span>
-                <span class="view-short">{ words::plain("page-view-menu") }</span>
-            </>
+        let [main, others] = views(stage);
+        let shown = |views: &[(View, String)]| {
+            views.iter().find(|(view, _)| is_shown(view)).map(|(_, name)| name.clone())
         };
-        let count = if lab.has_story() { views.len() } else { views.len().min(PICTURES_MAX) };
-        let (first, more) = views.split_at(count);
-        let items = html! {
-            <>
-                <div hidden={views.len() < 2}>
-                    <>{ for first.iter().cloned().map(choice) }</>
-                    <details hidden={more.is_empty()}
-                        open={more.iter().any(|(id, _)| *id == shown)}>
-                        <summary class="button">
-                            { words::plain("page-actions-more") }{ icon(Icon::Chevron) }
-                        </summary>
-                        <>{ for more.iter().cloned().map(choice) }</>
-                    </details>
-                </div>
-                <div hidden={views.len() < 2}>{ choice(sequence) }</div>
-                { view_others(&ctx.props().stage, &views) }
-                { zoom::view_buttons(ctx, self.zoom) }
-            </>
+        let name = match shown(&main).or_else(|| shown(&others)) {
+            Some(view) => words::say("page-view-named", &[("view", view.into())]),
+            None => words::plain("page-view-menu"),
         };
-        drop_down("view-menu", Some(name), label, items)
+        let label = html! { <>
+            <span class={classes!("view-name", shown(&others).map(|_| "is-current"))}>
+                { shown(&others).unwrap_or_else(|| words::plain("page-actions-more")) }
+            </span>
+            <span class="view-short">{ words::plain("page-view-menu") }</span>
+        </> };
+        let items = html! { <>
+            <div class="main-views">{ for main.iter().map(button) }</div>
+            <div hidden={others.is_empty()}>{ for others.iter().map(button) }</div>
+            { view_questions(stage) }
+            { zoom::view_buttons(ctx, self.zoom) }
+        </> };
+        html! { <>
+            <div class="views" role="group" aria-label={words::plain("page-views")}>
+                { for main.iter().map(button) }
+            </div>
+            { drop_down("view-menu", Some(name), label, items) }
+        </> }
     }
 }
 
-/// What opens below the picture, in the column, or in the place of the run.
-fn view_others(stage: &Props, pictures: &[(&str, String)]) -> Html {
-    let item = |id: &str, is_pressed: Option<bool>, action: UserAction| {
+fn choose(stage: &Props, view: View) -> Callback<MouseEvent> {
+    let (lab, send, writes_lines) = (stage.lab.clone(), stage.send.clone(), stage.writes_lines());
+    Callback::from(move |event: MouseEvent| {
+        close(&event);
+        match view {
+            View::Second(second) => send.emit(UserAction::ShowView(Some(second))),
+            View::Picture(id) if writes_lines => send.emit(UserAction::WriteView(id)),
+            View::Picture(id) => spawn_local(show(lab.clone(), send.clone(), id)),
+        }
+    })
+}
+
+/// The algorithm, and *Compare*.
+fn view_questions(stage: &Props) -> Html {
+    let item = |id: &str, action: UserAction| {
         let onclick = stage.send.reform(move |event: MouseEvent| {
             close(&event);
             action.clone()
         });
-        html! {
-            <button type="button" aria-pressed={is_pressed.map(|it| it.to_string())} {onclick}>
-                { words::plain(id) }
-            </button>
-        }
+        html! { <button type="button" {onclick}>{ words::plain(id) }</button> }
     };
-    let lab = &stage.lab;
-    let has_picture = |id: &str| pictures.iter().any(|(own, _)| *own == id);
-    let is_simulated = !lab.read(|session| session.timeline().is_prerecorded());
-    let is_of_library = is_simulated && !lab.has_program();
-    let compares = is_simulated && stage.chrome.has_toolbar && stage.chrome.may.ask;
-    // Each is left out where a picture, the sequence diagram or *Compare* has the same.
-    let lower_views = [
-        (LowerView::SpaceTime, "page-space-time", pictures.len() < 2),
-        (LowerView::Logs, "page-view-table", is_of_library && !has_picture("logs")),
-        (LowerView::Clients, "page-clients", !has_picture("clients") && !has_picture("history")),
-        (LowerView::Chart, "page-chart", is_simulated),
-        (LowerView::Comparison, "page-compare", is_simulated && !compares),
-    ];
-    let lower_views = lower_views.into_iter().filter_map(|(view, id, is_listed)| {
-        let is_shown = stage.lower_view == Some(view);
-        let action = UserAction::ShowView((!is_shown).then_some(view));
-        is_listed.then(|| item(id, Some(is_shown), action))
-    });
-    let has_details = stage.allowed.inspection >= Inspection::State;
-    let why = if lab.read(why::has_algorithm) { "page-view-algorithm" } else { "page-why" };
+    let why = if stage.lab.read(why::has_algorithm) { "page-view-algorithm" } else { "page-why" };
     html! {
         <div>
-            if has_details {
-                <div class="lower-views">{ for lower_views }</div>
-            }
-            { item(why, None, UserAction::ExplainCurrent) }
-            if has_details {
-                { item("page-details", None, UserAction::ShowPanel(Some(Panel::Details))) }
-            }
-            if has_details && compares {
-                { item("page-compare-settings", None, UserAction::compare()) }
+            { item(why, UserAction::ExplainCurrent) }
+            if compares(stage) {
+                { item("page-compare-settings", UserAction::compare()) }
             }
         </div>
     }
@@ -151,6 +172,6 @@ async fn show(lab: LabHandle, send: Callback<UserAction>, id: &'static str) {
     // Another protocol may have been opened meanwhile.
     if protocol == lab.read(|session| session.timeline().protocol()) {
         lab.set_view(id);
-        send.emit(UserAction::Redraw);
+        send.emit(UserAction::ShowView(None));
     }
 }

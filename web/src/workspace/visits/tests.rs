@@ -1,7 +1,7 @@
 use super::*;
 use crate::actions::scenario_request::Source;
 use crate::actions::tour_place::TourPlace;
-use crate::actions::user_actions::{LowerView, Panel, Selection, Tool};
+use crate::actions::user_actions::{LowerView, Selection, Tab as Panel, Tool};
 use crate::chrome::Section;
 use crate::opening::scenario_loading::request_fragment;
 use crate::why::Question;
@@ -50,7 +50,7 @@ impl Tab {
     /// Changes all that a reader can change.
     fn use_everything(&mut self) {
         let visit = &mut self.visits.shown;
-        visit.column.show(Some(Panel::Details));
+        visit.show_tab(Some(Panel::Guarantees));
         visit.run.pause();
         let Some(lab) = visit.run.lab() else { return };
         let node = NodeId(1);
@@ -67,10 +67,9 @@ impl Tab {
 
     /// All that the page shows of the visit.
     fn shown(&self) -> impl PartialEq + use<> {
-        let Visit { run, mode, origin, column, view, tool, why, attention, .. } =
-            &self.visits.shown;
+        let Visit { run, mode, origin, sheet, view, tool, why, attention, .. } = &self.visits.shown;
         let run = (run.fragment(), run.can_undo());
-        (run, mode.clone(), origin.clone(), *column, *view, *tool, *why, attention.clone())
+        (run, mode.clone(), origin.clone(), *sheet, *view, *tool, *why, attention.clone())
     }
 }
 
