@@ -1,13 +1,17 @@
 // Controls that are in a menu: these functions open it first, as a user would.
 
 const CLOCK = "Speed and position";
+const MODES = "Modes";
+/** The menus that drop down from their buttons. */
+const DROP_DOWNS = { [CLOCK]: ".clock-area", [MODES]: ".mode-menu" };
 /** The menu of each such control. Those of the header are in a menu only on narrow pages. */
 const MENUS = new Map(Object.entries({
-  [CLOCK]: ["Go to the start", "Previous milestone", "Next milestone", "Go to the latest moment"],
+  [CLOCK]: ["Go to the start", "Previous milestone", "Next milestone", "Go to the latest moment",
+    "Deliver by hand"],
+  [MODES]: ["Tour", "Stories", "Playground", "Ask"],
   Create: ["Write this down", "Write a script", "Your own code", "Your own diagram",
     "Your own course"],
-  Menu: ["Help", "Present", "Courses", "Tour", "Stories", "Playground", "All systems", "Map",
-    "Practise", "Create", "Ask"],
+  Menu: ["Help", "Present", "Courses", "All systems", "Map", "Practise", "Create"],
 }).flatMap(([menu, names]) => names.map((name) => [name, menu])));
 
 /** Whether the control with this name may be in a menu. */
@@ -22,7 +26,7 @@ export async function press(scope, name) {
   if (!menu) return control.click();
   await scope.locator(".menu-button, .clock").first().waitFor({ state: "attached" });
   if (await control.isVisible()) return control.click();
-  if (menu === CLOCK) return inClockMenu(scope, () => control.click());
+  if (menu in DROP_DOWNS) return inDropDown(scope, menu, () => control.click());
   await press(scope, menu);
   return scope.getByRole("dialog").getByRole("button", named).click();
 }
@@ -41,11 +45,30 @@ export const clockList = (scope, name) =>
 
 /** Chooses an option of one of these lists. */
 export const choose = (scope, name, option) =>
-  inClockMenu(scope, () => clockList(scope, name).selectOption(option));
+  inDropDown(scope, CLOCK, () => clockList(scope, name).selectOption(option));
 
-async function inClockMenu(scope, act) {
-  const button = scope.locator(".clock-area > summary");
-  await button.click();
+async function inDropDown(scope, menu, act) {
+  if (menu === CLOCK) await showTools(scope);
+  await scope.locator(`${DROP_DOWNS[menu]} > summary`).click();
   await act();
-  await button.click();
+  const opener = scope.locator(`${DROP_DOWNS[menu]}[open] > summary`);
+  if (await opener.isVisible()) await opener.click();
+}
+
+/** Brings the tools, the tabs and the playback controls, if a lesson has left them out. */
+export async function showTools(scope) {
+  const button = scope.getByRole("button", { name: "Tools", exact: true, expanded: false });
+  if (await button.isVisible()) await button.click();
+}
+
+/** Opens *Events*, *Setup* or *Guarantees*, unless it is open, and returns its panel. */
+export async function openTab(scope, name) {
+  const panel = scope.locator(`.tab-panel[aria-label="${name}"][aria-busy=false]`);
+  const tab = scope.locator(".tab-bar > .tab", { hasText: name });
+  if ((await tab.getAttribute("aria-expanded")) === "false") {
+    if (!(await tab.isVisible())) await showTools(scope);
+    await tab.click();
+  }
+  await panel.waitFor();
+  return panel;
 }

@@ -2,13 +2,13 @@
 
 import assert from "node:assert/strict";
 import { openMonitoredPage } from "./harness.mjs";
-import { isInMenu, press } from "./menus.mjs";
+import { isInMenu, openTab, press, showTools } from "./menus.mjs";
 import { waitForRedraw, waitUntilStill } from "./timing.mjs";
 
-export { choose, clockList, openRecent, press } from "./menus.mjs";
+export { choose, clockList, openRecent, openTab, press, showTools } from "./menus.mjs";
 import { saveFile } from "./sharing.mjs";
 
-/** Options with which the column has only *Details*, and neither a story nor a playground. */
+/** Options with which the tab *Events* is open, and no story or playground is told. */
 export const LAB_PANELS = "&panels=library,inspector,properties,events,sentence";
 /** The main button of a story that neither moves nor asks. */
 export const AT_REST = ".story-continue[data-state=ready]";
@@ -25,7 +25,7 @@ export class PageUser {
 
   /**
    * Opens `site` with nothing stored yet, with a scenario of Raft or with any fragment. Unless
-   * `story` is set, the page has *Details* instead of the story.
+   * `story` is set, the page lists the events instead of telling the story.
    */
   static async open(t, browser, site, options = {}) {
     const { query = "autoplay=0", scene, story = false, ...others } = options;
@@ -62,7 +62,7 @@ export class PageUser {
   async waitUntilBuilt() {
     // Not by role, which takes seconds for a thousand nodes.
     await this.scope.locator(".node-button").first().waitFor();
-    await this.scope.locator(".column-panel[aria-busy=true]").waitFor({ state: "detached" });
+    await this.scope.locator(".tab-panel[aria-busy=true]").waitFor({ state: "detached" });
     // The page loads the handling of the stage when a pointer comes near.
     await this.scope.locator(".stage").dispatchEvent("pointermove");
     await this.scope.locator(".zoom-buttons").waitFor({ state: "attached" });
@@ -79,6 +79,11 @@ export class PageUser {
 
   async press(name) {
     await (isInMenu(name) ? press(this.scope, name) : this.button(name).click());
+  }
+
+  /** Opens *Events*, *Setup* or *Guarantees*, and returns its panel. */
+  openTab(name) {
+    return openTab(this.scope, name);
   }
 
   nodeButtons() {
@@ -181,7 +186,7 @@ export class PageUser {
 
   /** The sentences in the panel of events, with their times. */
   async events() {
-    const list = this.scope.getByRole("region", { name: "Events" }).getByRole("listitem");
+    const list = (await this.openTab("Events")).getByRole("listitem");
     const texts = await list.allInnerTexts();
     return texts.map((text) => text.replace(/\s+/g, " ").trim());
   }
@@ -222,8 +227,11 @@ export class PageUser {
     await this.waitUntilStill();
   }
 
-  /** Presses an item of the menu *View*, and leaves the menu closed. */
+  /** Presses a view, or an item of the menu beside the views, and leaves the menu closed. */
   async chooseView(name) {
+    await showTools(this.scope);
+    const view = this.scope.locator(".views").getByRole("button", { name, exact: true });
+    if (await view.isVisible()) return view.click();
     const menu = this.scope.locator(".view-menu");
     const opener = menu.locator("> summary");
     await opener.click();
@@ -242,9 +250,9 @@ export class PageUser {
 
   /** Shows Raft with more rows and with a figure, as many stories are shown. */
   async showServersAndLogs() {
-    await this.chooseView("Servers and logs");
+    await this.chooseView("Logs");
     // The graph, which has a figure too, stays until the code of this view has arrived.
-    await this.scope.getByLabel("View: Servers and logs").waitFor();
+    await this.scope.getByLabel("View: Logs").waitFor();
     await this.scope.locator(".picture .figure").first().waitFor({ state: "attached" });
     await this.waitUntilStill();
   }
