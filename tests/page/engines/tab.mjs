@@ -17,10 +17,10 @@ const SIZE = { width: 1280, height: 800 };
 const TIMEOUT_MS = 60_000;
 
 /** Starts Chromium, and returns what `Tab` needs of a browser. */
-async function launchChromium(cleanUps, { errors, size }) {
+async function launchChromium(cleanUps, { errors, size, hasTouch }) {
   const browser = await launch();
   cleanUps.push(() => browser.close());
-  const page = await browser.newPage({ viewport: size });
+  const page = await browser.newPage({ viewport: size, hasTouch });
   page.setDefaultTimeout(TIMEOUT_MS);
   page.on("pageerror", (error) => errors.push(String(error)));
   page.on("console", (message) => {
@@ -86,12 +86,12 @@ export class Tab {
   #cleanUps = [];
   #browser;
 
-  /** Starts a browser, which `close` ends. */
-  static async open(engine) {
+  /** Starts a browser, which `close` ends. Only Chromium imitates a touch screen. */
+  static async open(engine, { size = SIZE, hasTouch = false } = {}) {
     const tab = Object.assign(new Tab(), { engine });
     try {
       const proxy = await refusingProxy(tab.#cleanUps, tab.#errors);
-      const options = { proxy, errors: tab.#errors, size: SIZE };
+      const options = { proxy, errors: tab.#errors, size, hasTouch };
       tab.#browser = await ENGINES[engine].start(tab.#cleanUps, options);
     } catch (error) {
       await tab.close();

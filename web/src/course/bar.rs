@@ -1,5 +1,5 @@
-//! The bar above an item: the course, the place in it, and the ways on and back. A reader who has
-//! followed a link out of the course has the way back to it there.
+//! The bar above an item: the course, the place in it, and the ways on and back. What comes and goes
+//! is said in the guide: the item's note and goal, and the way back for a reader who has left.
 
 use super::parts::{item_title, link_to, points, request, standing_class};
 use super::screen::{HAND_IN, ReachedScreen, Screen};
@@ -19,16 +19,21 @@ const MARKS_MAX: usize = 24;
 
 /// See [`super::bar()`].
 pub(super) fn view(send: &Callback<UserAction>) -> Html {
-    let Some(ReachedScreen { screen, .. }) = ReachedScreen::latest() else {
-        return Html::default();
-    };
-    match (course_place::open(), screen) {
-        (Some(_), Screen::Item(open, index)) => {
+    match (course_place::open(), ReachedScreen::latest().map(|it| it.screen)) {
+        (Some(_), Some(Screen::Item(open, index))) => {
             html! { <Bar {open} {index} send={send.clone()} /> }
         }
-        (Some(_), Screen::Practice(page)) => page.view_bar(send),
-        (None, screen) => view_way_back(&screen, send),
-        (Some(_), _) => Html::default(),
+        (Some(_), Some(Screen::Practice(page))) => page.view_bar(send),
+        _ => Html::default(),
+    }
+}
+
+/// See [`super::notices()`].
+pub(super) fn view_notices(send: &Callback<UserAction>) -> Html {
+    match (course_place::open(), ReachedScreen::latest().map(|it| it.screen)) {
+        (Some(_), Some(Screen::Item(open, index))) => html! { <ItemNotices {open} {index} /> },
+        (None, Some(screen)) => view_way_back(&screen, send),
+        _ => Html::default(),
     }
 }
 
@@ -44,7 +49,7 @@ fn view_way_back(screen: &Screen, send: &Callback<UserAction>) -> Html {
     // A frame has no address that would lead back.
     let leave = (!page_url::view_options().embed).then(|| close_button(leave));
     html! {
-        <nav class="course-bar" aria-label={words::plain("page-course")}>
+        <nav class="course-return" aria-label={words::plain("page-course")}>
             { link_to(&link, "course-title", text, send) }
             if course_place::is_graded() {
                 <small>{ words::plain("page-graded-still-open") }</small>
@@ -64,7 +69,6 @@ struct Props {
 #[component]
 fn Bar(Props { open, index, send }: &Props) -> Html {
     let (progress, index, items) = (use_progress(), *index, open.items());
-    let closed_note = use_state(|| None);
     let place = [("place", (index + 1).into()), ("count", items.len().into())];
     let mark = |(place, item)| {
         let class = standing_class(&progress.standing(item));
@@ -86,15 +90,6 @@ fn Bar(Props { open, index, send }: &Props) -> Html {
         }
     };
     let item = &items[index];
-    let note = (!item.note().is_empty() && closed_note.as_deref() != Some(item.key())).then(|| {
-        let (closed_note, key) = (closed_note.clone(), item.key().to_owned());
-        let close = Callback::from(move |_| closed_note.set(Some(key.clone())));
-        html! {
-            <div class="course-note">
-                <p tabindex="0">{ words::translated(item.note()) }</p>{ close_button(close) }
-            </div>
-        }
-    });
     let hand_in = words::plain("page-receipt");
     let save_copy = words::plain("page-course-save-copy");
     html! {
@@ -120,10 +115,31 @@ fn Bar(Props { open, index, send }: &Props) -> Html {
             </span>
             { step("page-course-previous", "M11 4L6 9l5 5", index.checked_sub(1)) }
             { step("page-course-next", "M7 4l5 5-5 5", Some(index + 1)) }
-            <>{ for note }</>
-            <>{ for item.goal_name().map(|_| view_goal(item, progress.standing(item).is_done)) }</>
         </nav>
     }
+}
+
+#[derive(Properties, PartialEq)]
+struct ItemProps {
+    open: OpenCourse,
+    index: usize,
+}
+
+#[component]
+fn ItemNotices(ItemProps { open, index }: &ItemProps) -> Html {
+    let (progress, item) = (use_progress(), &open.items()[*index]);
+    let closed_note = use_state(|| None);
+    let note = (!item.note().is_empty() && closed_note.as_deref() != Some(item.key())).then(|| {
+        let (closed_note, key) = (closed_note.clone(), item.key().to_owned());
+        let close = Callback::from(move |_| closed_note.set(Some(key.clone())));
+        html! {
+            <div class="course-note">
+                <p tabindex="0">{ words::translated(item.note()) }</p>{ close_button(close) }
+            </div>
+        }
+    });
+    let goal = item.goal_name().map(|_| view_goal(item, progress.standing(item).is_done));
+    html! { <>{ note }{ goal }</> }
 }
 
 /// The points of an item. Graded homework only counts the answers and solutions.
@@ -135,7 +151,7 @@ fn score(standing: &ItemStanding, mode: Mode) -> String {
     words::say("page-course-answered", &[("done", done.into()), ("count", standing.max().into())])
 }
 
-/// A playground has several things to try, so the bar says which one this item asks for.
+/// A playground has several things to try, so this says which one this item asks for.
 fn view_goal(item: &Item, is_reached: bool) -> Html {
     let text = if is_reached { "page-course-goal-reached" } else { "page-course-goal-open" };
     html! {

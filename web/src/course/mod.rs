@@ -62,6 +62,7 @@ pub(crate) struct CoursesChunk {
     load: LoadCourse,
     view: fn(&PlaceProps<'_>) -> HtmlAroundRun,
     bar: fn(&Callback<UserAction>) -> Html,
+    notices: fn(&Callback<UserAction>) -> Html,
     was_drawn: fn(),
     turn_page: fn(bool, &Callback<UserAction>) -> bool,
 }
@@ -70,6 +71,7 @@ static COURSES: CoursesChunk = CoursesChunk {
     load: |request| Box::pin(loading::load(request)),
     view: screen::view,
     bar: bar::view,
+    notices: bar::view_notices,
     was_drawn: following::was_drawn,
     turn_page: following::turn_page,
 };
@@ -113,6 +115,11 @@ pub(crate) fn view_place(props: &PlaceProps<'_>) -> HtmlAroundRun {
 /// The bar above an item of a course.
 pub(crate) fn bar(send: &Callback<UserAction>) -> Html {
     courses::loaded().map(|courses| (courses.bar)(send)).unwrap_or_default()
+}
+
+/// What a course says about the page: an item's note and goal, or the way back to it.
+pub(crate) fn notices(send: &Callback<UserAction>) -> Html {
+    courses::loaded().map(|courses| (courses.notices)(send)).unwrap_or_default()
 }
 
 /// After a reload, gives the first run its reader's answers and their attempt at a task back. Call

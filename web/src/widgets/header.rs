@@ -133,6 +133,7 @@ fn view_mode_menu(props: &Props, protocol: &str, system: &dyn Fn(&&'static str) 
     let is_featured = FEATURED.contains(&protocol);
     let name = if is_featured { short_title(protocol) } else { protocol_title(protocol) };
     let title = props.run.as_ref().map_or("", |run| words::translated(&run.1));
+    let title = if title == name { "" } else { title };
     let section = props.section.map_or(title.to_owned(), |section| words::plain(word_of(section)));
     let label = html! { <span><b>{ name }</b>{ " " }{ section }</span> };
     let items = html! { <>

@@ -79,7 +79,7 @@ impl TabsView<'_> {
         html! { <>
             if self.chrome.can_unfold {
                 { button(classes!("unfold", is_tour.then_some("of-tour")), "page-tools",
-                    Icon::Cut, is_unfolded, UserAction::Unfold(!is_unfolded)) }
+                    Icon::Tools, is_unfolded, UserAction::Unfold(!is_unfolded)) }
             }
             if self.open.is_some() {
                 { button(classes!("pull-up"), "page-pull-up", Icon::Chevron, is_pulled_up,

@@ -1,7 +1,7 @@
 //! What the page says besides a story, and the dialogs.
 
 use super::run::Run;
-use super::{Msg, Workspace, way_back};
+use super::{Msg, Workspace};
 use crate::actions::user_actions::{Dialog, UserAction};
 use crate::base::words;
 use crate::browser::page_url;
@@ -48,10 +48,9 @@ impl Workspace {
     /// The way back from a short visit, warnings, the answer to an action, and the hint of a tool.
     pub(super) fn view_notices(&self, chrome: Chrome) -> Html {
         let (visit, send) = (self.visit(), &self.send);
-        let detour = visit.trail.detour.as_ref().filter(|_| chrome.has_notices);
         html! {
             <div class="notices">
-                { detour.map(|detour| way_back::view(detour, send)) }
+                { chrome.has_notices.then(|| self.view_ways_back()) }
                 { banner(send, visit.attention.banner.as_deref()) }
                 { opening_banner(&self.opening, send) }
                 { self.view_overlay_status() }

@@ -18,13 +18,12 @@ impl Workspace {
         });
         let parts = parts.unwrap_or_default();
         let story = if chrome.shows_run { story } else { Html::default() };
-        // Otherwise it is in the guide.
-        let detour = visit.trail.detour.as_ref().filter(|_| !chrome.has_notices);
         // The run is always at the same place of the document: it goes on when its place changes.
         html! {
             <>
             { course::bar(send) }
-            { detour.map(|detour| way_back::view(detour, send)) }
+            // Otherwise these are in the guide.
+            <div class="above-page">{ (!chrome.has_notices).then(|| self.view_ways_back()) }</div>
             <div class={classes!("place", parts.class)} ondrop={drop_file(send)}
                 ondragover={Callback::from(|event: DragEvent| event.prevent_default())}>
                 <div class="beside">{ parts.header }</div>
@@ -36,6 +35,14 @@ impl Workspace {
             </div>
             </>
         }
+    }
+
+    /// What led the reader here: a course, or a story that was left for a detour.
+    pub(super) fn view_ways_back(&self) -> Html {
+        let detour = self.visit().trail.detour.as_ref();
+        html! { <>
+            { course::notices(&self.send) }{ detour.map(|it| way_back::view(it, &self.send)) }
+        </> }
     }
 
     /// Shows the run without the text around it.
