@@ -1,15 +1,7 @@
 //! The script that has started the page, and gets its files: from the site, or out of the single
 //! HTML file. `web/loading/loader.d.ts` describes it.
 
-use std::cell::Cell;
 use wasm_bindgen::prelude::*;
-
-type Translator = fn(String) -> String;
-
-thread_local! {
-    /// Translates the texts in a file about concepts. It is set when a language is loaded.
-    pub(crate) static TRANSLATE_JSON: Cell<Option<Translator>> = const { Cell::new(None) };
-}
 
 #[wasm_bindgen(js_namespace = faultlineLoader)]
 extern "C" {

@@ -16,6 +16,7 @@ use crate::base::node_names::NodeNames;
 use crate::base::writing_direction::directed;
 use crate::browser::chunk::chunk;
 use crate::browser::loader;
+use crate::language;
 use faultline_concepts::Map;
 use faultline_scenario::read_json;
 use gloo::timers::callback::Timeout;
@@ -110,5 +111,5 @@ async fn fetch_map() -> bool {
 /// Fetches one of the files about concepts, which are beside the page.
 pub(crate) async fn fetch_file<T: serde::de::DeserializeOwned>(name: &str) -> Option<T> {
     let json = loader::fetch_text(&["concepts/", name, ".json"].concat()).await?;
-    read_json(&loader::TRANSLATE_JSON.get().unwrap_or(|json| json)(json)).ok()
+    read_json(&language::translate_json(json)).ok()
 }

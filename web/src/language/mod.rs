@@ -13,14 +13,23 @@ use faultline_languages::{CHINESE, SPANISH};
 use faultline_wasm::view_options::{InvalidOption, ViewOptions};
 use std::pin::Pin;
 
-/// Switches to the language with this entry in the page's list; `false` if it did not arrive.
 type Switch = fn(String) -> Pin<Box<dyn Future<Output = bool>>>;
 
-static SWITCH: Switch = |entry| Box::pin(reading::switch_to(entry));
+/// The functions of the chunk `languages`.
+pub(crate) struct LanguagesChunk {
+    /// Switches to the language with this entry in the page's list; `false` if it did not arrive.
+    switch: Switch,
+    translate_json: fn(String) -> String,
+}
+
+static LANGUAGES: LanguagesChunk = LanguagesChunk {
+    switch: |entry| Box::pin(reading::switch_to(entry)),
+    translate_json: reading::translate_json,
+};
 static SPANISH_PACK: fn() -> &'static str = || SPANISH;
 static CHINESE_PACK: fn() -> &'static str = || CHINESE;
 
-chunk!(languages, crate::language::SWITCH, crate::language::Switch);
+chunk!(languages, crate::language::LANGUAGES, crate::language::LanguagesChunk);
 chunk!(spanish, crate::language::SPANISH_PACK, fn() -> &'static str);
 chunk!(chinese, crate::language::CHINESE_PACK, fn() -> &'static str);
 
@@ -33,11 +42,19 @@ pub(crate) async fn load(view_options: &mut ViewOptions) {
     let is_there = is_english
         || (languages::load().await
             && match languages::loaded() {
-                Some(switch) => switch(entry.clone()).await,
+                Some(chunk) => (chunk.switch)(entry.clone()).await,
                 None => false,
             });
     if let Some(value) = asked.filter(|asked| !is_there || !is_offered(asked)) {
         view_options.invalid_options.push(InvalidOption { name: "lang", value });
+    }
+}
+
+/// A file about concepts with the texts that have a translation.
+pub(crate) fn translate_json(json: String) -> String {
+    match languages::loaded() {
+        Some(chunk) => (chunk.translate_json)(json),
+        None => json,
     }
 }
 

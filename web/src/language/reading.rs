@@ -10,7 +10,7 @@ use gloo::utils::{document, document_element};
 use serde_json::Value;
 use wasm_bindgen::closure::Closure;
 
-/// See [`super::Switch`].
+/// See [`super::LanguagesChunk::switch`].
 pub(super) async fn switch_to(entry: String) -> bool {
     let text = fetch(&entry).await.map(edits::with_translations);
     let Some(pack) = text.and_then(Pack::read) else { return false };
@@ -23,7 +23,6 @@ pub(super) async fn switch_to(entry: String) -> bool {
     // The texts of a part that does not arrive are shown in English.
     let _ = loader::on_translations(add.into_js_value()).await;
     words::set_language(Some(pack));
-    loader::TRANSLATE_JSON.set(Some(translate_json));
     // Without these the page is still in its language.
     let _ = document_element().set_attribute("lang", pack.tag());
     let _ = add_styles(include_str!("styles.css"));
@@ -57,8 +56,12 @@ async fn whole_pack(tag: &str) -> Option<&'static str> {
     }
 }
 
-/// A file about concepts with the texts that have a translation.
-fn translate_json(json: String) -> String {
+/// See [`super::translate_json`].
+pub(super) fn translate_json(json: String) -> String {
+    // The pack may not have arrived.
+    if words::language().is_none() {
+        return json;
+    }
     let Ok(mut value) = read_json::<Value>(&json) else { return json };
     prose::visit(&mut value, "", &mut |_, text| *text = words::translated(text).to_owned());
     value.to_string()
