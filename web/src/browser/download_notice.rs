@@ -5,17 +5,12 @@ use crate::base::words;
 use crate::browser::mount_page::add_styles;
 use gloo::events::EventListener;
 use gloo::utils::{body, document, window};
-use std::cell::Cell;
 use std::sync::Once;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlTextAreaElement};
+use web_sys::{Element, Event, HtmlTextAreaElement};
 
 /// A longer text would make the page hang. Every receipt is shorter.
 const TEXT_BYTES_MAX: usize = 2 << 20;
-
-thread_local! {
-    static SHOWN: Cell<Option<(Element, [EventListener; 2])>> = const { Cell::new(None) };
-}
 
 /// A download has been started. `text` is the content of the file, if it is a text.
 pub(crate) fn show_if_in_doubt(name: &str, text: Option<&str>) {
@@ -25,9 +20,13 @@ pub(crate) fn show_if_in_doubt(name: &str, text: Option<&str>) {
     static STYLES: Once = Once::new();
     // The text can still be copied without them.
     STYLES.call_once(|| _ = add_styles(include_str!("download_notice.css")));
-    let notice = add_notice(name, text.filter(|text| text.len() <= TEXT_BYTES_MAX));
-    if let Some((earlier, _)) = SHOWN.replace(notice) {
-        earlier.remove();
+    remove_notice();
+    add_notice(name, text.filter(|text| text.len() <= TEXT_BYTES_MAX));
+}
+
+fn remove_notice() {
+    if let Ok(Some(notice)) = document().query_selector(".download-notice") {
+        notice.remove();
     }
 }
 
@@ -47,7 +46,7 @@ fn may_download() -> Option<bool> {
     }
 }
 
-fn add_notice(name: &str, text: Option<&str>) -> Option<(Element, [EventListener; 2])> {
+fn add_notice(name: &str, text: Option<&str>) -> Option<()> {
     let add = |parent: &Element, tag: &str, content: &str| {
         let element = document().create_element(tag).ok()?;
         element.set_text_content(Some(content));
@@ -68,8 +67,14 @@ fn add_notice(name: &str, text: Option<&str>) -> Option<(Element, [EventListener
     field.set_hidden(text.is_none());
     field.set_attribute("aria-label", name).ok()?;
     let button = add(&notice, "button", &words::plain("page-close"))?;
-    let (selected, closed) = (field.clone(), notice.clone());
-    let select = EventListener::new(&field, "focus", move |_| selected.select());
-    let close = EventListener::new(&button, "click", move |_| closed.remove());
-    Some((notice, [select, close]))
+    // The listeners hold no element, so a notice that is removed takes its text along.
+    EventListener::new(&field, "focus", select_text).forget();
+    EventListener::new(&button, "click", |_| remove_notice()).forget();
+    Some(())
+}
+
+fn select_text(focus: &Event) {
+    if let Some(field) = focus.target() {
+        field.unchecked_into::<HtmlTextAreaElement>().select();
+    }
 }
