@@ -37,6 +37,8 @@ pub(crate) struct CoursePlace {
     pub(crate) screen: Box<dyn Any>,
     /// Its item, for the same reason without its type; `()` on a page about courses.
     pub(crate) item: Box<dyn Any>,
+    /// What a tour asks of the course. The type is in the chunk of tours.
+    pub(crate) tour_hooks: &'static dyn Any,
 }
 
 impl PartialEq for CoursePlace {

@@ -143,7 +143,10 @@ impl ReachedScreen {
         let remark: fn(&QuestionView) -> String = first_answer::remark;
         // Otherwise the compiler calls the only such function directly, from the first load.
         let graded_remark = std::hint::black_box(is_graded.then_some(remark));
-        Rc::new(CoursePlace { fragment, next, graded_remark, item, screen: Box::new(self) })
+        // For the same reason, every tour would load all of courses.
+        let tour_hooks = std::hint::black_box::<&dyn Any>(&super::tour_item::HOOKS);
+        let screen = Box::new(self);
+        Rc::new(CoursePlace { fragment, next, graded_remark, screen, item, tour_hooks })
     }
 }
 

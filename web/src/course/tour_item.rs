@@ -6,9 +6,11 @@ use crate::actions::tour_place::TourPlace;
 use crate::browser::page_url;
 use crate::opening::scenario_loading::{LoadOutcome, request_fragment};
 use crate::state::progress;
-use crate::tour::homework::{COURSE, CourseHooks, Homework};
+use crate::tour::homework::{CourseHooks, Homework};
 use faultline_teaching::course::Item;
 use faultline_teaching::tour::Tour;
+
+pub(super) static HOOKS: CourseHooks = CourseHooks { homework, stay_in_course };
 
 /// An item for each chapter of a tour.
 pub(super) fn chapters(tour: Tour) -> Vec<Item> {
@@ -19,8 +21,6 @@ pub(super) fn chapters(tour: Tour) -> Vec<Item> {
 /// Loads the step at which the student has left the item of a screen; `None` if that is no tour.
 pub(super) async fn load(screen: &Screen, request: &mut ScenarioRequest) -> Option<LoadOutcome> {
     let item = &screen.course()?.items()[screen.item()?];
-    // Otherwise the compiler calls the only hooks directly, and every tour loads all of courses.
-    COURSE.set(std::hint::black_box(Some(CourseHooks { homework, stay_in_course })));
     request.tour = Some(place_to_resume(item, request)?);
     Some(crate::tour::load(request, None).await)
 }

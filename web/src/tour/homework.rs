@@ -10,20 +10,20 @@ use crate::base::words;
 use crate::reader::Button;
 use faultline_scenario::Scenario;
 use faultline_session::captions::{ReaderState, Telling};
-use std::cell::Cell;
 use yew::prelude::*;
 
 /// What a tour asks of the open course.
-#[derive(Clone, Copy)]
 pub(crate) struct CourseHooks {
     pub(crate) homework: fn(TourPlace) -> Option<Homework>,
     /// Turns a link to a tour into a request for the item that has it, if there is one.
     pub(crate) stay_in_course: fn(&mut ScenarioRequest) -> Option<()>,
 }
 
-thread_local! {
-    /// They are set once the chunk of courses has opened an item.
-    pub(crate) static COURSE: Cell<Option<CourseHooks>> = const { Cell::new(None) };
+impl CourseHooks {
+    /// `None` outside a course.
+    pub(super) fn of_open_course() -> Option<&'static Self> {
+        course_place::open()?.tour_hooks.downcast_ref()
+    }
 }
 
 /// What the student had done when a script was opened.
@@ -44,7 +44,7 @@ pub(crate) struct Homework {
 impl Homework {
     /// `None` outside a course.
     pub(super) fn at(place: TourPlace) -> Option<Self> {
-        (COURSE.get()?.homework)(place)
+        (CourseHooks::of_open_course()?.homework)(place)
     }
 
     /// The id of a remark if the question or task of the step cannot add a point.

@@ -1,7 +1,7 @@
 //! Finds the place that a link to a tour means, and plays the script of that place.
 
 use super::contents::{CHAPTER, Tour};
-use super::homework::{COURSE, without_spoilers};
+use super::homework::{CourseHooks, without_spoilers};
 use super::record::Record;
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::tour_place::TourPlace;
@@ -28,7 +28,7 @@ pub(super) fn prepare() {
 
 /// See [`super::load`].
 pub(super) async fn open(request: &mut ScenarioRequest) -> LoadOutcome {
-    if let (None, Some(course)) = (request.tour, COURSE.get()) {
+    if let (None, Some(course)) = (request.tour, CourseHooks::of_open_course()) {
         (course.stay_in_course)(request);
     }
     let fragment = request_fragment(request);
