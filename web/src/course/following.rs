@@ -10,20 +10,18 @@ use crate::browser::tab_title;
 use crate::opening::host_results;
 use crate::state::progress;
 use faultline_teaching::course::Progress;
-use std::cell::{OnceCell, RefCell};
+use std::cell::OnceCell;
 use std::rc::Rc;
 use yew::Callback;
 
 thread_local! {
-    /// The place that was drawn last.
-    static DRAWN: RefCell<Option<Rc<CoursePlace>>> = const { RefCell::new(None) };
     static FOR_HOST: OnceCell<Rc<HostReports>> = const { OnceCell::new() };
 }
 
-/// A page has been drawn, in a course or not.
-pub(super) fn was_drawn() {
+/// See [`super::was_drawn`].
+pub(super) fn was_drawn(drawn: &mut Option<Rc<CoursePlace>>) {
     let place = course_place::open();
-    let is_new = DRAWN.replace(place.clone()) != place;
+    let is_new = std::mem::replace(drawn, place.clone()) != place;
     let Some(reached) = ReachedScreen::open() else { return };
     tab_title::set(&reached.screen.title());
     if is_new {

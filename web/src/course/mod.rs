@@ -35,6 +35,7 @@ mod tour_results;
 mod waiting_results;
 
 use crate::actions::concepts_page::ConceptsPage;
+use crate::actions::course_place::CoursePlace;
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::tour_place::TourPlace;
 use crate::actions::user_actions::UserAction;
@@ -50,6 +51,7 @@ use crate::state::shown_run;
 use faultline_analysis::swarm::SwarmSession;
 use gloo::timers::callback::Timeout;
 use std::pin::Pin;
+use std::rc::Rc;
 use waiting_results::Watched;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -63,7 +65,7 @@ pub(crate) struct CoursesChunk {
     view: fn(&PlaceProps<'_>) -> HtmlAroundRun,
     bar: fn(&Callback<UserAction>) -> Html,
     notices: fn(&Callback<UserAction>) -> Html,
-    was_drawn: fn(),
+    was_drawn: fn(&mut Option<Rc<CoursePlace>>),
     turn_page: fn(bool, &Callback<UserAction>) -> bool,
 }
 
@@ -136,9 +138,16 @@ pub(crate) async fn resume_reading(lab: &LabHandle, tour: Option<TourPlace>) {
     }
 }
 
+/// A page has been drawn, in a course or not. `drawn` is the place of the page before, and becomes
+/// that of this one.
+pub(crate) fn was_drawn(drawn: &mut Option<Rc<CoursePlace>>) {
+    if let Some(courses) = courses::loaded() {
+        (courses.was_drawn)(drawn);
+    }
+}
+
 /// The page of a run has been drawn. The run may be behind a page that does not show it.
 pub(crate) fn run_was_drawn(lab: &LabHandle) {
-    courses::loaded().inspect(|courses| (courses.was_drawn)());
     if let Some(chunk) = results::loaded().filter(|_| waiting_results::is_over()) {
         (chunk.note)();
     } else if shown_run::lab().as_ref().is_some_and(waiting_results::watch) {
@@ -161,7 +170,6 @@ async fn load_results() -> bool {
 
 /// The page of a swarm has been drawn. The memory is that of the swarm.
 pub(crate) fn swarm_was_drawn(swarm: &SwarmSession, memory: &Memory) {
-    courses::loaded().inspect(|courses| (courses.was_drawn)());
     story_results::note_swarm(swarm, memory);
 }
 

@@ -59,6 +59,7 @@ use overlays::ChunkStatus;
 use reading_position::ReadingPosition;
 use run::Run;
 use start::Start;
+use std::rc::Rc;
 use visit::Visit;
 use visits::Visits;
 use yew::html::Scope;
@@ -79,6 +80,8 @@ pub(crate) struct Workspace {
     overlay_status: ChunkStatus,
     address_bar: AddressBar,
     host_page: Option<HostPage>,
+    /// The place in a course that was drawn last.
+    drawn_place: Option<Rc<course_place::CoursePlace>>,
     /// Where the reader had left the visit that is about to be shown again.
     position: Option<ReadingPosition>,
     /// For each tab, whether its chunk was requested because it is open from the start.
@@ -137,6 +140,7 @@ impl Component for Workspace {
             overlay_status: ChunkStatus::default(),
             address_bar: AddressBar::new(options.embed, link.callback(|()| Msg::AddressDue)),
             host_page: HostPage::connect(link.callback(Msg::HostMessage), send.clone()),
+            drawn_place: None,
             position: None,
             requested_tabs: [false; 3],
             hint_slot: NodeRef::default(),
@@ -208,6 +212,7 @@ impl Component for Workspace {
             let loaded = self.link.callback(|()| Msg::GlossaryLoaded);
             glossary::fetch_later(self.visit().run.has_story(), loaded);
         }
+        course::was_drawn(&mut self.drawn_place);
         match &self.visit().run {
             Run::Events(lab) => course::run_was_drawn(lab),
             Run::Swarm(swarm) => swarm.borrow_mut().was_drawn(&self.send),
