@@ -54,8 +54,8 @@ pub(crate) enum Route {
 pub(crate) enum Source {
     /// A link as it came: the lab cleans it.
     Link(String),
-    /// The content of a file.
-    File(Rc<[u8]>),
+    /// The content of a file, and its name if it has one: a trace has no other title.
+    File { bytes: Rc<[u8]>, name: Option<Rc<str>> },
     /// The map or the page of a concept, with the run that it shows.
     ConceptsPage(ConceptsPage),
     /// The run of the first screen.
@@ -133,14 +133,19 @@ impl ScenarioRequest {
 
     /// The scenario in a file.
     pub(crate) fn file(content: impl Into<Vec<u8>>) -> Self {
-        Self::of(Source::File(content.into().into()))
+        Self::of(Source::File { bytes: content.into().into(), name: None })
+    }
+
+    /// The scenario in a file that the user knows by this name.
+    pub(crate) fn named_file(name: &str, content: Vec<u8>) -> Self {
+        Self::of(Source::File { bytes: content.into(), name: Some(name.into()) })
     }
 
     /// The place that shows the scenario, if it is not the lab.
     pub(crate) fn place(&self) -> Option<&ConceptsPage> {
         match &self.source {
             Source::ConceptsPage(place) => Some(place),
-            Source::Link(_) | Source::File(_) | Source::FirstScreen => None,
+            Source::Link(_) | Source::File { .. } | Source::FirstScreen => None,
         }
     }
 
@@ -152,7 +157,7 @@ impl ScenarioRequest {
 
     /// Whether it comes from a file.
     pub(crate) fn is_file(&self) -> bool {
-        matches!(self.source, Source::File(_))
+        matches!(self.source, Source::File { .. })
     }
 }
 

@@ -92,7 +92,7 @@ async fn open(request: &ScenarioRequest) -> Result<(ScenarioRequest, LoadOutcome
     let target = match &request.source {
         Source::Link(text) if text == DROPPED_LINK => of_dropped_files().await?,
         Source::Link(text) => of_link(text, is_by_host).await?,
-        Source::File(bytes) => of_file(bytes, is_by_host).await?,
+        Source::File { bytes, .. } => of_file(bytes, is_by_host).await?,
         Source::ConceptsPage(_) | Source::FirstScreen => Screen::List.into(),
     };
     let (mut screen, mut notice) = match target {

@@ -12,7 +12,6 @@ use crate::browser::full_screen::is_full_screen;
 use crate::browser::theme::Theme;
 use crate::chrome::{Chrome, Subject};
 use crate::code;
-use crate::opening::local_files;
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::playback_controls::selected_index;
 use faultline_scenario::diagram;
@@ -151,12 +150,9 @@ fn view_create(page: &MenuPage<'_>) -> Html {
 
 /// Opens the example as if the user had chosen its file.
 fn example_trace_row(send: &Callback<UserAction>) -> Html {
-    let request = ScenarioRequest::file(include_str!("../../../examples/order.log"));
-    let send = send.reform(|action| {
-        local_files::set_name("order.log");
-        action
-    });
-    row(&send, "page-own-trace", Some("page-own-trace-about"), UserAction::Request(request))
+    let content = include_str!("../../../examples/order.log");
+    let request = ScenarioRequest::named_file("order.log", content.into());
+    row(send, "page-own-trace", Some("page-own-trace-about"), UserAction::Request(request))
 }
 
 fn open_link(link: &str) -> UserAction {

@@ -10,7 +10,6 @@ use crate::actions::user_actions::UserAction;
 use crate::browser::clock::end_of_task;
 use crate::browser::page_url::ViewOptions;
 use crate::opening::host_messages::host_messages;
-use crate::opening::local_files;
 use crate::opening::scenario_loading::{LoadOutcome, load_request};
 use crate::state::lab_handle::LabHandle;
 use faultline_session::describe;
@@ -72,10 +71,7 @@ pub(crate) struct HostPage {
 /// The scenario that a request opens, if it opens one.
 pub(crate) fn requested_scenario(request: &HostRequest) -> Option<ScenarioRequest> {
     match request {
-        HostRequest::Load { scenario: Some(text), .. } => {
-            local_files::forget_name();
-            Some(ScenarioRequest::file(text.clone()))
-        }
+        HostRequest::Load { scenario: Some(text), .. } => Some(ScenarioRequest::file(text.clone())),
         HostRequest::Load { link: Some(link), .. } => {
             Some(ScenarioRequest::link_of_host(link.clone()))
         }

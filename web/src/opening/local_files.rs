@@ -5,7 +5,6 @@ use crate::actions::user_actions::UserAction;
 use crate::base::words;
 use crate::browser::download_notice;
 use js_sys::{Array, Uint8Array};
-use std::cell::Cell;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Blob, File, FileReader, HtmlAnchorElement, Url, window};
@@ -15,27 +14,6 @@ pub(crate) use faultline_scenario::export_text::file_name;
 
 /// Larger files are not read, in bytes.
 const FILE_BYTES_MAX: f64 = faultline_foreign::recording::BYTES_MAX as f64;
-
-thread_local! {
-    static LAST_NAME: Cell<String> = const { Cell::new(String::new()) };
-}
-
-/// The name of the file that was read last: a trace has no other title.
-pub(crate) fn last_name() -> String {
-    let name = LAST_NAME.take();
-    LAST_NAME.set(name.clone());
-    name
-}
-
-/// What is read next comes from a file with this name.
-pub(crate) fn set_name(name: &str) {
-    LAST_NAME.set(name.to_owned());
-}
-
-/// What is read next comes from no file.
-pub(crate) fn forget_name() {
-    LAST_NAME.take();
-}
 
 /// Whether a file with this name has JavaScript.
 pub(crate) fn is_program(name: &str) -> bool {
@@ -80,12 +58,14 @@ pub(crate) fn read(file: &File, send: Callback<UserAction>) {
     let ended = {
         let (reader, name) = (reader.clone(), file.name());
         Closure::once_into_js(move || {
-            LAST_NAME.set(name);
             // There is nothing if the file has disappeared or may not be read.
             let buffer = reader.result().ok().filter(JsValue::is_object);
             send.emit(buffer.map_or_else(
                 || UserAction::Banner(Some(words::plain("page-file-unreadable"))),
-                |it| UserAction::Request(ScenarioRequest::file(Uint8Array::new(&it).to_vec())),
+                |buffer| {
+                    let bytes = Uint8Array::new(&buffer).to_vec();
+                    UserAction::Request(ScenarioRequest::named_file(&name, bytes))
+                },
             ));
         })
     };

@@ -10,7 +10,7 @@ use faultline_teaching::course::FileKind;
 
 /// What the page wants to know about the bytes of a file.
 pub(crate) struct ScenarioFilesChunk {
-    pub(crate) scenario: fn(&[u8]) -> Result<Scenario, String>,
+    pub(crate) scenario: ReadScenario,
     pub(crate) missing_protocol: fn(&[u8]) -> Option<&'static str>,
     /// Its text, if that has a link.
     pub(crate) link: fn(&[u8]) -> Option<String>,
@@ -20,6 +20,9 @@ pub(crate) struct ScenarioFilesChunk {
     pub(crate) trace: fn(&Source) -> Option<Loading<'static>>,
 }
 
+/// Reads the bytes of a file. Its name only helps to explain an error.
+type ReadScenario = fn(&[u8], Option<&str>) -> Result<Scenario, String>;
+
 static SCENARIO_FILES: ScenarioFilesChunk = ScenarioFilesChunk {
     scenario,
     missing_protocol: |bytes| ScenarioFile::from_bytes(bytes).ok()?.missing_protocol(),
@@ -28,11 +31,11 @@ static SCENARIO_FILES: ScenarioFilesChunk = ScenarioFilesChunk {
     trace: traces::load,
 };
 
-fn scenario(bytes: &[u8]) -> Result<Scenario, String> {
+fn scenario(bytes: &[u8], name: Option<&str>) -> Result<Scenario, String> {
     // The file may have a link to a script.
     faultline_scenario::script::enable_player();
     ScenarioFile::from_bytes(bytes).and_then(|file| file.scenario()).map_err(|error| {
-        match local_files::is_program(&local_files::last_name()) {
+        match name.is_some_and(local_files::is_program) {
             true => "it is a program: open “Your own code”, and drop it there".to_owned(),
             false => output_in(bytes).map_or_else(|| error.to_string(), str::to_owned),
         }

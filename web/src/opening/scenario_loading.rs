@@ -173,7 +173,9 @@ pub(crate) fn unknown_part(request: &ScenarioRequest) -> Option<String> {
             let nearest = link::with_nearest_size(fragment);
             words::join_sentences([nearest.map(|(_, said)| said), unknown_fragment_text(fragment)])
         }
-        Source::File(bytes) => unknown_fragment_text(&(scenario_files::loaded()?.link)(bytes)?),
+        Source::File { bytes, .. } => {
+            unknown_fragment_text(&(scenario_files::loaded()?.link)(bytes)?)
+        }
         Source::ConceptsPage(_) | Source::FirstScreen => None,
     }
 }
@@ -185,7 +187,7 @@ pub(crate) fn request_fragment(request: &ScenarioRequest) -> String {
     }
     match &request.source {
         Source::Link(text) => text.trim_start_matches('#').to_owned(),
-        Source::File(bytes) => {
+        Source::File { bytes, .. } => {
             match (link_writer::loaded(), read_request(request), str::from_utf8(bytes)) {
                 (Some(writer), Ok(scenario), _) => (writer.scenario)(&scenario),
                 // What reads it is not loaded. Only JSON fits into a link as it is.
@@ -216,7 +218,7 @@ async fn load_source(source: &Source) -> LoadOutcome {
     }
     let is_file = match source {
         Source::Link(link) => link.trim_start_matches('#') == "p=recording",
-        other => matches!(other, Source::File(_)),
+        other => matches!(other, Source::File { .. }),
     };
     if is_file && !scenario_files::load().await {
         return LoadOutcome::Unavailable;
@@ -294,7 +296,7 @@ fn is_about_courses(source: &Source) -> bool {
             let begins = |link: &str| text.trim_start_matches('#').starts_with(link);
             link::is_course(text) || begins(COURSES_LINK) || begins(PRACTICE_LINK)
         }
-        Source::File(bytes) => {
+        Source::File { bytes, .. } => {
             scenario_files::loaded().is_some_and(|it| (it.is_about_courses)(bytes))
         }
         Source::ConceptsPage(_) | Source::FirstScreen => false,
@@ -304,8 +306,8 @@ fn is_about_courses(source: &Source) -> bool {
 fn read_source(source: &Source) -> Result<Scenario, String> {
     match source {
         Source::Link(fragment) => link::decode(fragment),
-        Source::File(bytes) => match scenario_files::loaded() {
-            Some(files) => return (files.scenario)(bytes),
+        Source::File { bytes, name } => match scenario_files::loaded() {
+            Some(files) => return (files.scenario)(bytes, name.as_deref()),
             None => return Err(words::plain("page-file-unreadable")),
         },
         // Its scenario is known only after its text is fetched.
@@ -320,7 +322,7 @@ fn protocol_missing_for(source: &Source) -> Option<&'static str> {
         Source::Link(fragment) => {
             script_player::missing_protocol(fragment).or_else(|| missing_protocol(fragment))
         }
-        Source::File(bytes) => (scenario_files::loaded()?.missing_protocol)(bytes),
+        Source::File { bytes, .. } => (scenario_files::loaded()?.missing_protocol)(bytes),
         Source::ConceptsPage(_) | Source::FirstScreen => None,
     }
 }

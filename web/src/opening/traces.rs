@@ -5,7 +5,6 @@ use crate::actions::scenario_request::Source;
 use crate::browser::chunk::chunk;
 use crate::browser::loader;
 use crate::browser::run_chunks::load_protocol;
-use crate::opening::local_files;
 use crate::opening::scenario_loading::{LoadOutcome, Loading};
 use faultline_guests::recording;
 use faultline_scenario::{Scenario, decode_text};
@@ -29,13 +28,15 @@ chunk!(traces, crate::opening::traces::TRACES, crate::opening::traces::TracesChu
 /// Loads the trace or the recording in a file; for a link, the one that a single file carries.
 /// `None` if there is none.
 pub(super) fn load(source: &Source) -> Option<Loading<'static>> {
-    let text = match source {
-        Source::File(bytes) => decode_text(faultline_traces::without_cut_letter(bytes))
-            .ok()
-            .filter(|it| faultline_traces::recognise(it) && !FileKind::is_own(bytes)),
-        _ => loader::recording(),
-    }?;
-    let title = local_files::last_name();
+    let (text, title) = match source {
+        Source::File { bytes, name } => {
+            let text = decode_text(faultline_traces::without_cut_letter(bytes))
+                .ok()
+                .filter(|it| faultline_traces::recognise(it) && !FileKind::is_own(bytes))?;
+            (text, name.as_deref().unwrap_or_default().to_owned())
+        }
+        _ => (loader::recording()?, String::new()),
+    };
     Some(Box::pin(async move {
         let is_loaded = traces::load().await && load_protocol(recording::PROTOCOL).await;
         match traces::loaded().filter(|_| is_loaded) {

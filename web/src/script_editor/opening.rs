@@ -65,7 +65,7 @@ fn wrong_script(source: &Source) -> Option<String> {
     }
     match source {
         Source::Link(link) => script::in_link(link).filter(|text| !script::is_diagram(text)),
-        Source::File(bytes) => {
+        Source::File { bytes, .. } => {
             let file = ScenarioFile::from_bytes(bytes).ok()?;
             file.script().map(str::to_owned).or_else(|| script::in_link(file.link()?))
         }
