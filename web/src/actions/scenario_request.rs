@@ -5,6 +5,7 @@ use super::course_place::CoursePlace;
 use super::tour_place::TourPlace;
 use crate::browser::{loader, page_url};
 use faultline_scenario::{Scenario, link};
+use std::any::Any;
 use std::rc::Rc;
 
 /// The fragment that opens the editor of scripts.
@@ -30,6 +31,18 @@ pub(crate) struct ScenarioRequest {
     pub(crate) course: Option<Rc<CoursePlace>>,
     /// Its place in a tour. Loading finds it, unless it is given.
     pub(crate) tour: Option<TourPlace>,
+    /// What it brings along for a chunk. The memory of the run that it opens gets that.
+    pub(crate) attachment: Option<Attachment>,
+}
+
+/// A value whose type only a chunk knows, so that the code that drops it stays there.
+#[derive(Clone, Debug)]
+pub(crate) struct Attachment(pub(crate) Rc<dyn Any>);
+
+impl PartialEq for Attachment {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
 }
 
 /// How the reader gets from the open run to the one that is asked for.
@@ -78,9 +91,22 @@ pub(crate) enum OpeningStatus {
 
 impl ScenarioRequest {
     fn of(source: Source) -> Self {
-        let (waits, script, course, tour) = (false, None, None, None);
-        let (adds_to_history, warning) = (true, None);
-        Self { source, route: Route::Away, adds_to_history, warning, script, waits, course, tour }
+        Self {
+            source,
+            route: Route::Away,
+            adds_to_history: true,
+            warning: None,
+            script: None,
+            waits: false,
+            course: None,
+            tour: None,
+            attachment: None,
+        }
+    }
+
+    /// The same request, which brings this value along.
+    pub(crate) fn attach(self, value: impl Any) -> Self {
+        Self { attachment: Some(Attachment(Rc::new(value))), ..self }
     }
 
     /// The editor of scripts, with this text or else with the user's own.

@@ -19,6 +19,7 @@ use faultline_kernel::NodeId;
 use faultline_picture::Picture;
 use faultline_scenario::Scenario;
 use faultline_session::{Command, DisplayState, Session, describe, saved};
+use std::any::Any;
 use std::cell::{Cell, RefCell, RefMut};
 use std::rc::Rc;
 use yew::Callback;
@@ -127,6 +128,11 @@ impl LabHandle {
     /// What a part of the page remembers about this run. See [`Memory`].
     pub(crate) fn memory<T: Default + 'static>(&self) -> Rc<T> {
         self.0.memory.get()
+    }
+
+    /// See [`Memory::begin_with`].
+    pub(crate) fn remember(&self, value: Rc<dyn Any>) {
+        self.0.memory.begin_with(value);
     }
 
     /// Reads the session.

@@ -21,6 +21,11 @@ impl Memory {
             value
         })
     }
+
+    /// Begins with this value in place of the default of its type, which no one has asked for yet.
+    pub(crate) fn begin_with(&self, value: Rc<dyn Any>) {
+        self.0.borrow_mut().push(value);
+    }
 }
 
 #[cfg(test)]
@@ -35,5 +40,13 @@ mod tests {
         assert_eq!(one.get::<Cell<u32>>().get(), 7);
         assert_eq!(one.get::<Cell<u8>>().get(), 0);
         assert_eq!(other.get::<Cell<u32>>().get(), 0);
+    }
+
+    #[test]
+    fn a_given_value_takes_the_place_of_the_default() {
+        let memory = Memory::default();
+        memory.begin_with(Rc::new(Cell::new(7_u32)));
+        assert_eq!(memory.get::<Cell<u32>>().take(), 7);
+        assert_eq!(memory.get::<Cell<u32>>().get(), 0);
     }
 }

@@ -42,6 +42,8 @@ pub(crate) trait Swarm: Any {
     fn session(&mut self) -> &mut dyn Playable;
     /// Tells it from all other runs of this page.
     fn number(&self) -> u32;
+    /// Gives its memory a value to begin with.
+    fn remember(&self, value: Rc<dyn Any>);
     fn has_story(&self) -> bool;
     fn can_undo(&self) -> bool;
     fn waits_for_answer(&self) -> bool;

@@ -127,6 +127,10 @@ impl Swarm for SwarmRun {
         self.number
     }
 
+    fn remember(&self, value: Rc<dyn Any>) {
+        self.memory.begin_with(value);
+    }
+
     fn has_story(&self) -> bool {
         self.swarm.has_story()
     }

@@ -3,7 +3,7 @@
 use super::origin::Origin;
 use super::run::Run;
 use super::visit::Visit;
-use crate::actions::scenario_request::ScenarioRequest;
+use crate::actions::scenario_request::{Attachment, ScenarioRequest};
 use crate::base::words::join_sentences;
 use crate::browser::page_url::ViewOptions;
 use crate::chrome::Mode;
@@ -36,6 +36,12 @@ impl Visit {
         opener: Opener,
     ) -> Result<Self, String> {
         let run = Run::open(scenario, options)?;
+        if let Some(Attachment(value)) = request.attachment.clone() {
+            match &run {
+                Run::Events(lab) => lab.remember(value),
+                Run::Swarm(swarm) => swarm.borrow().remember(value),
+            }
+        }
         if let (Origin::Received { own_events }, Some(lab)) = (&origin, run.lab()) {
             lab.mark_received(own_events.clone());
         }
