@@ -150,7 +150,7 @@ impl Component for Editor {
         let Props { text, lab, .. } = ctx.props();
         let is_reloaded = drafts::open_text().is_none();
         let kept_line = drafts::kept_line(text).filter(|_| is_reloaded);
-        let (mut draft, written) = (OpenScript::new(text.clone()), written_down::take(text));
+        let (mut draft, written) = (OpenScript::new(text.clone()), written_down::take(lab));
         if written.is_some() {
             draft.store_as_new();
         }

@@ -3,19 +3,14 @@
 use super::opening;
 use crate::actions::scenario_request::{OpeningStatus, ScenarioRequest};
 use crate::actions::user_actions::UserAction;
+use crate::state::lab_handle::LabHandle;
 use faultline_kernel::Time;
 use faultline_lab::writing;
 use faultline_session::Session;
-use std::cell::RefCell;
-use std::rc::Rc;
+use std::cell::Cell;
 
-thread_local! {
-    /// The run that was written down last, until the editor has opened it.
-    static WRITTEN: RefCell<Option<Written>> = const { RefCell::new(None) };
-}
-
+/// What is known about a run that was written down, besides its text.
 pub(super) struct Written {
-    text: Rc<str>,
     pub(super) lacks: Vec<String>,
     /// The moment that was shown.
     pub(super) shown: Time,
@@ -26,16 +21,15 @@ pub(super) fn write_down(session: &Session) -> UserAction {
     opening::prepare();
     match writing::write_down(session) {
         Ok(script) => {
-            let text: Rc<str> = script.text.replace("\r\n", "\n").as_str().into();
-            let shown = script.shown;
-            WRITTEN.set(Some(Written { text: text.clone(), lacks: script.lacks, shown }));
-            UserAction::Request(ScenarioRequest::write(Some(text)))
+            let written = Written { lacks: script.lacks, shown: script.shown };
+            let request = ScenarioRequest::write(Some(script.text.as_str().into()));
+            UserAction::Request(request.attach(Cell::new(Some(written))))
         }
         Err(reason) => UserAction::ShowOpening(OpeningStatus::NoScript(reason.to_string())),
     }
 }
 
-/// What is known about a text, if it has just been written down.
-pub(super) fn take(text: &str) -> Option<Written> {
-    WRITTEN.take().filter(|written| *written.text == *text)
+/// What is known about the script of a run, if it has just been written down.
+pub(super) fn take(lab: &LabHandle) -> Option<Written> {
+    lab.memory::<Cell<Option<Written>>>().take()
 }
