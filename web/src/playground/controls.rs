@@ -84,9 +84,9 @@ impl Component for Controls {
         Self::default()
     }
 
-    fn rendered(&mut self, _: &Context<Self>, is_first: bool) {
+    fn rendered(&mut self, ctx: &Context<Self>, is_first: bool) {
         if is_first {
-            restore_focus();
+            restore_focus(&ctx.props().lab.memory());
         }
     }
 
@@ -272,15 +272,14 @@ pub(crate) fn add_styles() {
     ADDED.call_once(|| drop(mount_page::add_styles(include_str!("controls.css"))));
 }
 
-thread_local! {
-    /// The id of a slider that leads to the other kind of run, where it gets the focus again.
-    static LEAVING: Cell<Option<&'static str>> = const { Cell::new(None) };
-}
+/// The id of the slider that has led to a run, until it has the focus again.
+#[derive(Default, PartialEq)]
+pub(crate) struct LeadingSlider(Cell<Option<&'static str>>);
 
 /// Opens the link to which a slider leads, from a graph to a swarm or back.
 pub(crate) fn open_resized(slider: &'static str, to: String) -> UserAction {
-    LEAVING.set(Some(slider));
-    UserAction::Request(ScenarioRequest { route: Route::Replay, ..ScenarioRequest::link(to) })
+    let request = ScenarioRequest { route: Route::Replay, ..ScenarioRequest::link(to) };
+    UserAction::Request(request.attach(LeadingSlider(Cell::new(Some(slider)))))
 }
 
 /// Loads the writer of links first, which the playground needs for nothing else.
@@ -293,8 +292,8 @@ async fn open_swarm(slider: &'static str, to: Scenario, send: Callback<UserActio
 }
 
 /// Gives the focus back to that slider once it has been lost with the run before.
-pub(crate) fn restore_focus() {
-    let Some(id) = LEAVING.take() else { return };
+pub(crate) fn restore_focus(slider: &LeadingSlider) {
+    let Some(id) = slider.0.take() else { return };
     let document = gloo::utils::document();
     if focus_keeper::is_lost() {
         focus(document.query_selector(&format!("[data-control={id}] input")).ok().flatten());

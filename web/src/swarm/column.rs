@@ -5,7 +5,7 @@ use super::run::SwarmRun;
 use super::slider::Slider;
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
-use crate::playground::controls::open_resized;
+use crate::playground::controls::{LeadingSlider, open_resized};
 use crate::playground::journal::move_focus;
 use crate::playground::origin;
 use crate::widgets::icons::{Icon, icon};
@@ -60,7 +60,8 @@ impl SwarmRun {
     pub(super) fn view_control(&self, control: &ControlRow, send: &Callback<UserAction>) -> Html {
         let id = control.id;
         let change = self.callback(send, move |run, value| Vec::from_iter(run.slide(id, value)));
-        html! { <Slider control={control.clone()} {change} /> }
+        let leading = self.memory.get::<LeadingSlider>();
+        html! { <Slider control={control.clone()} {leading} {change} /> }
     }
 
     /// The controls that the playground has beside a graph.

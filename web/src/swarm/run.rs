@@ -55,7 +55,7 @@ pub(super) struct SwarmRun {
     /// Whether it has a change that the address does not have yet.
     pub(super) has_change: bool,
     difference: Option<String>,
-    memory: Memory,
+    pub(super) memory: Memory,
     /// The revision of the session that was drawn last.
     drawn_revision: u64,
     style_listeners: Vec<EventListener>,

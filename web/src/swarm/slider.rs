@@ -1,18 +1,20 @@
 //! A slider of the playground beside a swarm. A new value replays the swarm.
 
 use crate::panel::side_effects::value_text;
-use crate::playground::controls::{KEY_REST_MS, restore_focus};
+use crate::playground::controls::{KEY_REST_MS, LeadingSlider, restore_focus};
 use crate::playground::last_change;
 use faultline_explain::playground::ControlRow;
 use faultline_explain::settings::SettingUnit;
 use faultline_scenario::base::typography::group_digits;
 use gloo::timers::callback::Timeout;
+use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {
     pub(super) control: ControlRow,
+    pub(super) leading: Rc<LeadingSlider>,
     /// Called with the value at which the slider has come to rest.
     pub(super) change: Callback<u64>,
 }
@@ -24,7 +26,8 @@ pub(super) fn Slider(props: &Props) -> Html {
         if steps.is_empty() { (row.min..=row.max).collect() } else { steps.clone() };
     let moved_to = use_state_eq(|| None::<u64>);
     let rest = use_mut_ref(|| None::<Timeout>);
-    use_effect_with((), |()| restore_focus());
+    let leading = props.leading.clone();
+    use_effect_with((), move |()| restore_focus(&leading));
     let reset = moved_to.setter();
     use_effect_with(row.value, move |_| reset.set(None));
 
