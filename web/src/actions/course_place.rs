@@ -2,9 +2,8 @@
 //! its address, and leads on to what follows it.
 
 use faultline_session::QuestionView;
-use js_sys::Array;
 use std::any::Any;
-use std::cell::{Cell, RefCell};
+use std::cell::RefCell;
 use std::fmt;
 use std::rc::Rc;
 
@@ -12,11 +11,9 @@ thread_local! {
     static OPEN: RefCell<Option<Rc<CoursePlace>>> = const { RefCell::new(None) };
     /// The place in a course to which a reader can return who has followed a link out of it.
     pub(crate) static LAST: RefCell<Option<Rc<CoursePlace>>> = const { RefCell::new(None) };
-    /// The files that were dropped on the page together, until [`DROPPED_LINK`] takes them.
-    pub(crate) static DROPPED: Cell<Option<Array>> = const { Cell::new(None) };
 }
 
-/// The link that opens the files in [`DROPPED`].
+/// The link that opens files that were dropped together. Its request has their array attached.
 pub(crate) const DROPPED_LINK: &str = "courses&page=dropped";
 /// The start of a link that makes a new course. The link of its first item follows.
 pub(crate) const ASSIGN_LINK: &str = "courses&page=new&";

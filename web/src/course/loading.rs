@@ -10,7 +10,7 @@ use super::shelf::{self, Entry, OpenCourse, Shelf, link_by_id};
 use super::tools::{Draft, course_tools};
 use super::{load_results, overflow, own_tab, progress_file, teacher, tour_item};
 use crate::actions::concepts_page::ConceptsPage;
-use crate::actions::course_place::{self, ASSIGN_LINK, DROPPED_LINK, PRACTICE_LINK};
+use crate::actions::course_place::{ASSIGN_LINK, DROPPED_LINK, PRACTICE_LINK};
 use crate::actions::scenario_request::{ScenarioRequest, Source};
 use crate::base::words;
 use crate::browser::mount_page::add_styles;
@@ -76,7 +76,6 @@ pub(super) async fn load(request: &mut ScenarioRequest) -> LoadOutcome {
     match open(request).await {
         Ok((opened, outcome)) => {
             if outcome != LoadOutcome::Unavailable {
-                course_place::DROPPED.take();
                 *request = opened;
             }
             outcome
@@ -90,7 +89,7 @@ async fn open(request: &ScenarioRequest) -> Result<(ScenarioRequest, LoadOutcome
     let is_address = request.source == ScenarioRequest::address().source;
     let is_by_host = !request.adds_to_history && !is_address && host_results::host().is_some();
     let target = match &request.source {
-        Source::Link(text) if text == DROPPED_LINK => of_dropped_files().await?,
+        Source::Link(text) if text == DROPPED_LINK => of_dropped_files(request).await?,
         Source::Link(text) => of_link(text, is_by_host).await?,
         Source::File { bytes, .. } => of_file(bytes, is_by_host).await?,
         Source::ConceptsPage(_) | Source::FirstScreen => Screen::List.into(),
@@ -119,7 +118,7 @@ async fn open(request: &ScenarioRequest) -> Result<(ScenarioRequest, LoadOutcome
             Screen::Practice(page) => page.source(),
             _ => Source::ConceptsPage(ConceptsPage::Course),
         };
-        let mut shown = ScenarioRequest { source, ..request.clone() };
+        let mut shown = ScenarioRequest { source, attachment: None, ..request.clone() };
         let outcome = match tour_item::load(&screen, &mut shown).await {
             Some(outcome) => outcome,
             None if is_by_host => load_for_host(&shown).await,
@@ -370,10 +369,9 @@ async fn course_for(mut ids: Vec<String>, has_file: bool) -> Result<OpenCourse, 
 }
 
 /// Receipts are graded. Of other files the first one opens.
-async fn of_dropped_files() -> Result<Target, Problem> {
-    let dropped = course_place::DROPPED.take();
-    course_place::DROPPED.set(dropped.clone());
-    let files = dropped.as_ref().map(named).unwrap_or_default();
+async fn of_dropped_files(request: &ScenarioRequest) -> Result<Target, Problem> {
+    let dropped = request.attachment.as_ref().and_then(|files| files.0.downcast_ref());
+    let files = dropped.map(named).unwrap_or_default();
     let (mut receipts, mut has_file, mut has_receipts) = (Vec::new(), false, false);
     for file in &files {
         let bytes = file.read().await.unwrap_or_default();

@@ -47,9 +47,8 @@ pub(super) fn drop_file(send: &Callback<UserAction>) -> Callback<DragEvent> {
         event.prevent_default();
         let Some(files) = event.data_transfer().and_then(|data| data.files()) else { return };
         if files.get(1).is_some() {
-            course_place::DROPPED.set(Some(js_sys::Array::from(&files)));
-            let link = course_place::DROPPED_LINK.to_owned();
-            send.emit(UserAction::Request(ScenarioRequest::link(link)));
+            let request = ScenarioRequest::link(course_place::DROPPED_LINK.to_owned());
+            send.emit(UserAction::Request(request.attach(js_sys::Array::from(&files))));
         } else if let Some(file) = files.get(0) {
             local_files::read(&file, send.clone());
         }
