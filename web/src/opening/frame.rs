@@ -1,9 +1,8 @@
 //! This page as a frame on a slide or in a text: it hands back the keys for which it has no use,
 //! rests while its slide is not shown, takes its host's theme, and says how high it wants to be.
 //!
-//! It is in the chunk of [`super::host_messages`].
+//! It is in the chunk of [`super::host_messages`], except that the first load creates its state.
 
-use super::host_page::send_to_page;
 use super::{frame_sight, host_steps, script_player};
 use crate::actions::user_actions::UserAction;
 use crate::browser::clock::end_of_task;
@@ -21,6 +20,7 @@ use std::sync::Once;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{HtmlElement, Window};
+use yew::Callback;
 
 /// A width that differs by less than this from the one that was answered last gets no new height,
 /// in pixels. So the scroll bar that a new height gives the host cannot lead to another one.
@@ -40,6 +40,18 @@ thread_local! {
     static ANSWERED: Cell<[u32; 3]> = const { Cell::new([0; 3]) };
 }
 
+/// What this page has only when it is embedded.
+pub(crate) struct Frame {
+    /// For what the host does in the place of the user.
+    pub(super) send: Callback<UserAction>,
+}
+
+impl Frame {
+    pub(super) fn new(send: Callback<UserAction>) -> Self {
+        Self { send }
+    }
+}
+
 fn parent() -> Option<Window> {
     window().parent().ok().flatten()
 }
@@ -53,7 +65,7 @@ pub(crate) fn post(message: &JsValue) {
 
 /// Sends a message to the host. A `ready` also names what only a frame understands, and the height
 /// follows it.
-pub(super) fn send(message: &OutgoingMessage) {
+pub(super) fn send(frame: &'static Frame, message: &OutgoingMessage) {
     let written = handler::write(message);
     let is_ready = matches!(message.content, MessageToHost::Ready { .. });
     if let Some(features) = Reflect::get(&written, &"features".into()).ok().filter(|_| is_ready) {
@@ -71,12 +83,12 @@ pub(super) fn send(message: &OutgoingMessage) {
         static WATCHING: Once = Once::new();
         WATCHING.call_once(|| {
             EventListener::new(&window(), "resize", |_| send_height()).forget();
-            frame_sight::watch();
+            frame_sight::watch(frame);
         });
         ANSWERED.take();
         send_height();
     } else if matches!(message.content, MessageToHost::Reply) {
-        frame_sight::after_request();
+        frame_sight::after_request(frame);
         // A story that was loaded has other captions, once the page has been rendered.
         spawn_local(async {
             end_of_task().await;
@@ -91,24 +103,24 @@ pub(super) fn is_ours(message: &JsValue) -> bool {
 }
 
 /// Carries out a message if it is one that only a frame takes, and returns whether it was.
-pub(super) async fn carry_out(message: JsValue) -> bool {
+pub(super) async fn carry_out(frame: &'static Frame, message: JsValue) -> bool {
     let kind = Reflect::get(&message, &"type".into()).ok().and_then(|kind| kind.as_string());
-    frame_sight::before_request(&kind.unwrap_or_default());
+    frame_sight::before_request(frame, &kind.unwrap_or_default());
     match frame_message::read(&message) {
         Some(Ok(FrameRequest::Key { id, forward })) => {
-            send_to_page(UserAction::TurnPage(forward));
+            frame.send.emit(UserAction::TurnPage(forward));
             // The page acts first, and answers the requests before this one.
             end_of_task().await;
-            send(&OutgoingMessage::new(MessageToHost::Reply, id));
+            send(frame, &OutgoingMessage::new(MessageToHost::Reply, id));
         }
         Some(Ok(FrameRequest::SetTheme { id, theme })) => {
             Theme::named(theme).unwrap_or_default().apply();
             // A swarm is painted on a canvas.
-            send_to_page(UserAction::Redraw);
+            frame.send.emit(UserAction::Redraw);
             end_of_task().await;
-            send(&OutgoingMessage::new(MessageToHost::Reply, id));
+            send(frame, &OutgoingMessage::new(MessageToHost::Reply, id));
         }
-        Some(Ok(FrameRequest::Slide { is_shown })) => frame_sight::follow_slide(is_shown),
+        Some(Ok(FrameRequest::Slide { is_shown })) => frame_sight::follow_slide(frame, is_shown),
         Some(Ok(FrameRequest::GetSteps { id })) => {
             end_of_task().await;
             post(&frame_message::steps(id, host_steps::as_json().await));
@@ -120,10 +132,10 @@ pub(super) async fn carry_out(message: JsValue) -> bool {
                 // A browser may refuse, and then the frame as a whole has the focus.
                 let _ = button.unchecked_into::<HtmlElement>().focus();
             }
-            send(&OutgoingMessage::new(MessageToHost::Reply, id));
+            send(frame, &OutgoingMessage::new(MessageToHost::Reply, id));
         }
-        Some(Err(refusal)) => send(&refusal),
-        None => return super::host_results::answer(&message),
+        Some(Err(refusal)) => send(frame, &refusal),
+        None => return super::host_results::answer(frame, &message),
     }
     true
 }

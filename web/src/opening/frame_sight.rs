@@ -1,7 +1,7 @@
 //! Keeps a frame from playing unseen: while its slide is not shown, and while less than half of a
 //! figure is on the screen.
 
-use super::host_page::send_to_page;
+use super::frame::Frame;
 use crate::actions::user_actions::UserAction;
 use crate::browser::page_url;
 use js_sys::{Array, JSON};
@@ -33,17 +33,17 @@ extern "C" {
 }
 
 /// Watches a figure from now on, unless its address says whether it plays.
-pub(super) fn watch() {
+pub(super) fn watch(frame: &'static Frame) {
     let options = page_url::view_options();
     if !options.is_figure() || options.autoplay.is_some() || options.looped {
         return;
     }
-    let on_change = Closure::<dyn FnMut(Array)>::new(|entries: Array| {
+    let on_change = Closure::<dyn FnMut(Array)>::new(move |entries: Array| {
         let latest: IntersectionObserverEntry = entries.pop().unchecked_into();
         let is_in_sight = latest.intersection_ratio() >= 0.5
             || latest.intersection_rect().height() >= ENOUGH_HEIGHT;
         if IS_IN_SIGHT.replace(is_in_sight) != is_in_sight {
-            tell_page();
+            tell_page(frame);
         }
     });
     let thresholds = JSON::parse(THRESHOLDS).unwrap_or_default();
@@ -52,24 +52,24 @@ pub(super) fn watch() {
 }
 
 /// The slide with this frame is shown, or was left.
-pub(super) fn follow_slide(is_shown: bool) {
+pub(super) fn follow_slide(frame: &Frame, is_shown: bool) {
     IS_SLIDE_SHOWN.set(is_shown);
-    tell_page();
+    tell_page(frame);
 }
 
 /// Called before a request of this type is carried out.
-pub(super) fn before_request(kind: &str) {
+pub(super) fn before_request(frame: &Frame, kind: &str) {
     IS_LOADING.set(kind == "load");
     if kind == "pause" && !is_seen() {
         // Otherwise the run would go on when it is seen, although the host has paused it.
-        send_to_page(UserAction::Slide(true));
+        frame.send.emit(UserAction::Slide(true));
     }
 }
 
 /// Called after a request has been carried out.
-pub(super) fn after_request() {
+pub(super) fn after_request(frame: &Frame) {
     if IS_LOADING.take() && !is_seen() {
-        tell_page();
+        tell_page(frame);
     }
 }
 
@@ -77,6 +77,6 @@ fn is_seen() -> bool {
     IS_SLIDE_SHOWN.get() && IS_IN_SIGHT.get()
 }
 
-fn tell_page() {
-    send_to_page(UserAction::Slide(is_seen()));
+fn tell_page(frame: &Frame) {
+    frame.send.emit(UserAction::Slide(is_seen()));
 }

@@ -9,6 +9,7 @@ use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::UserAction;
 use crate::browser::clock::end_of_task;
 use crate::browser::page_url::ViewOptions;
+use crate::opening::frame::Frame;
 use crate::opening::host_messages::host_messages;
 use crate::opening::scenario_loading::{LoadOutcome, load_request};
 use crate::state::lab_handle::LabHandle;
@@ -39,18 +40,6 @@ const SEARCHED_EVENTS_MAX: u32 = 2_000;
 /// How many messages wait while a protocol is being loaded. More get an error as their reply.
 const WAITING_MAX: usize = 1_000;
 
-thread_local! {
-    /// The page, for what the embedding page does in the place of the user.
-    static SEND: RefCell<Option<Callback<UserAction>>> = const { RefCell::new(None) };
-}
-
-/// Has the page that is shown carry out an action.
-pub(super) fn send_to_page(action: UserAction) {
-    if let Some(send) = SEND.with_borrow(Clone::clone) {
-        send.emit(action);
-    }
-}
-
 /// A request of the embedding page. What it needs is loaded.
 pub(crate) struct ReceivedRequest {
     pub(crate) id: Option<f64>,
@@ -63,6 +52,7 @@ pub(crate) struct ReceivedRequest {
 
 /// The embedding page, and what it was told last.
 pub(crate) struct HostPage {
+    frame: &'static Frame,
     reported_at: f64,
     /// The scenario (`epoch`) and the number of its events or slices.
     reported: (u32, u32),
@@ -91,19 +81,23 @@ impl HostPage {
         if js_sys::Object::is(&parent, &window) {
             return None;
         }
-        SEND.set(Some(send));
-        listen(&window, parent, receiver);
+        // It lasts as long as the listeners that share it, which are never removed.
+        let frame = &*Box::leak(Box::new(Frame::new(send)));
+        listen(&window, parent, frame, receiver);
         spawn_local(async move {
             if host_messages::load().await {
-                post(&OutgoingMessage::new(faultline_wasm::host_message_handler::ready(), None));
+                post(
+                    frame,
+                    &OutgoingMessage::new(faultline_wasm::host_message_handler::ready(), None),
+                );
             }
         });
-        Some(Self { reported_at: 0.0, reported: (0, 0) })
+        Some(Self { frame, reported_at: 0.0, reported: (0, 0) })
     }
 
     /// Answers a request.
     pub(crate) fn reply(&self, reply: MessageToHost, id: Option<f64>) {
-        post(&OutgoingMessage::new(reply, id));
+        post(self.frame, &OutgoingMessage::new(reply, id));
     }
 
     /// Reports new milestones and the current moment of a run. Returns `true` if that has to wait
@@ -144,7 +138,12 @@ impl HostPage {
 }
 
 /// Listens to the parent frame as long as the page is open.
-fn listen(window: &Window, parent: Window, receiver: Callback<ReceivedRequest>) {
+fn listen(
+    window: &Window,
+    parent: Window,
+    frame: &'static Frame,
+    receiver: Callback<ReceivedRequest>,
+) {
     // The first message stays in here until it is carried out.
     let waiting = Rc::new(RefCell::new(VecDeque::new()));
     let on_message = move |event: &web_sys::Event| {
@@ -157,24 +156,28 @@ fn listen(window: &Window, parent: Window, receiver: Callback<ReceivedRequest>) 
         }
         let count = waiting.borrow().len();
         if count == WAITING_MAX {
-            return refuse(&event.data(), "too many messages are waiting");
+            return refuse(frame, &event.data(), "too many messages are waiting");
         }
         waiting.borrow_mut().push_back(event.data());
         if count == 0 {
-            spawn_local(carry_out(Rc::clone(&waiting), receiver.clone()));
+            spawn_local(carry_out(Rc::clone(&waiting), frame, receiver.clone()));
         }
     };
     EventListener::new(window, "message", on_message).forget();
 }
 
 /// Passes the messages on in their order.
-async fn carry_out(waiting: Rc<RefCell<VecDeque<JsValue>>>, receiver: Callback<ReceivedRequest>) {
+async fn carry_out(
+    waiting: Rc<RefCell<VecDeque<JsValue>>>,
+    frame: &'static Frame,
+    receiver: Callback<ReceivedRequest>,
+) {
     loop {
         let Some(message) = waiting.borrow().front().cloned() else { return };
         let messages = host_messages::load().await.then(host_messages::loaded).flatten();
         let mut ours = messages.filter(|messages| (messages.is_ours)(&message));
         if let Some(messages) = ours
-            && (messages.carry_out_for_frame)(message.clone()).await
+            && (messages.carry_out_for_frame)(frame, message.clone()).await
         {
             ours = None;
         }
@@ -182,9 +185,9 @@ async fn carry_out(waiting: Rc<RefCell<VecDeque<JsValue>>>, receiver: Callback<R
             None => {}
             Some(Ok((id, request))) => {
                 let request = ReceivedRequest { id, request, is_answered: true, opens_place: None };
-                pass_on(&message, request, &receiver).await;
+                pass_on(frame, &message, request, &receiver).await;
             }
-            Some(Err(refusal)) => post(&refusal),
+            Some(Err(refusal)) => post(frame, &refusal),
         }
         waiting.borrow_mut().pop_front();
     }
@@ -192,6 +195,7 @@ async fn carry_out(waiting: Rc<RefCell<VecDeque<JsValue>>>, receiver: Callback<R
 
 /// Loads what a request needs, and passes it on.
 async fn pass_on(
+    frame: &'static Frame,
     value: &JsValue,
     mut message: ReceivedRequest,
     receiver: &Callback<ReceivedRequest>,
@@ -202,17 +206,17 @@ async fn pass_on(
         match load_request(scenario, || {}).await {
             LoadOutcome::Scenario(read) => {
                 if let Err(reason) = &*read {
-                    return refuse(value, reason);
+                    return refuse(frame, value, reason);
                 }
                 if scenario.course.is_some() || scenario.tour.is_some() {
                     message.opens_place = Some(UserAction::Open(scenario.clone(), read));
                 }
             }
             LoadOutcome::Unavailable => {
-                return refuse(value, "its protocol could not be loaded");
+                return refuse(frame, value, "its protocol could not be loaded");
             }
             LoadOutcome::Superseded => {
-                return refuse(value, "the user has opened another scenario meanwhile");
+                return refuse(frame, value, "the user has opened another scenario meanwhile");
             }
         }
     }
@@ -246,15 +250,15 @@ fn requests_of_options(request: &HostRequest) -> [Option<HostRequest>; 3] {
 }
 
 /// Answers a message that is not carried out.
-fn refuse(message: &JsValue, reason: &str) {
+fn refuse(frame: &'static Frame, message: &JsValue, reason: &str) {
     let read = host_messages::loaded().and_then(|messages| (messages.read)(message).ok());
     let id = read.and_then(|(id, _)| id);
     let error = MessageToHost::Error { code: "scenario", message: reason.to_owned() };
-    post(&OutgoingMessage::new(error, id));
+    post(frame, &OutgoingMessage::new(error, id));
 }
 
-fn post(envelope: &OutgoingMessage) {
+fn post(frame: &'static Frame, envelope: &OutgoingMessage) {
     if let Some(messages) = host_messages::loaded() {
-        (messages.send)(envelope);
+        (messages.send)(frame, envelope);
     }
 }

@@ -2,8 +2,7 @@
 
 use crate::actions::course_place;
 use crate::actions::user_actions::UserAction;
-use crate::opening::frame::post;
-use crate::opening::host_page::send_to_page;
+use crate::opening::frame::{Frame, post};
 use crate::state::{progress, shown_run};
 use faultline_teaching::course::StoryResult;
 use faultline_wasm::host_message::{MessageToHost, OutgoingMessage};
@@ -31,7 +30,7 @@ pub(crate) fn as_told(result: StoryResult) -> StoryResult {
 }
 
 /// Carries out a message of the host and answers it; `false` if it is not about results.
-pub(super) fn answer(message: &JsValue) -> bool {
+pub(super) fn answer(frame: &Frame, message: &JsValue) -> bool {
     let kind = js_sys::Reflect::get(message, &"type".into()).ok().and_then(|it| it.as_string());
     if kind.as_deref() == Some("load") {
         // The host has moved on: there is no way back to a course that it has shown before.
@@ -41,7 +40,7 @@ pub(super) fn answer(message: &JsValue) -> bool {
     post(&match request {
         Ok((id, ResultRequest::Resume { record, name })) => {
             progress::resume(record, name);
-            send_to_page(UserAction::Redraw);
+            frame.send.emit(UserAction::Redraw);
             handler::write(&OutgoingMessage::new(MessageToHost::Reply, id))
         }
         Ok((id, ResultRequest::GetResults)) => {
