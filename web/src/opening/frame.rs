@@ -34,21 +34,18 @@ const HEIGHT_MIN: u32 = 300;
 /// The gaps and borders around the caption and the controls of a figure, as in `figure.css`.
 const AROUND_FOOTER: u32 = 18;
 
-thread_local! {
-    /// The width of the frame, the height of the screen and that of a figure's footer for which a
-    /// height was sent last.
-    static ANSWERED: Cell<[u32; 3]> = const { Cell::new([0; 3]) };
-}
-
 /// What this page has only when it is embedded.
 pub(crate) struct Frame {
     /// For what the host does in the place of the user.
     pub(super) send: Callback<UserAction>,
+    /// The width of the frame, the height of the screen and that of a figure's footer for which a
+    /// height was sent last.
+    answered: Cell<[u32; 3]>,
 }
 
 impl Frame {
     pub(super) fn new(send: Callback<UserAction>) -> Self {
-        Self { send }
+        Self { send, answered: Cell::default() }
     }
 }
 
@@ -82,17 +79,17 @@ pub(super) fn send(frame: &'static Frame, message: &OutgoingMessage) {
     if is_ready {
         static WATCHING: Once = Once::new();
         WATCHING.call_once(|| {
-            EventListener::new(&window(), "resize", |_| send_height()).forget();
+            EventListener::new(&window(), "resize", move |_| send_height(frame)).forget();
             frame_sight::watch(frame);
         });
-        ANSWERED.take();
-        send_height();
+        frame.answered.take();
+        send_height(frame);
     } else if matches!(message.content, MessageToHost::Reply) {
         frame_sight::after_request(frame);
         // A story that was loaded has other captions, once the page has been rendered.
-        spawn_local(async {
+        spawn_local(async move {
             end_of_task().await;
-            send_height();
+            send_height(frame);
         });
     }
 }
@@ -149,7 +146,7 @@ pub(super) fn pass_on(key: &str) {
     post(&frame_message::passed_key(key));
 }
 
-fn send_height() {
+fn send_height(frame: &Frame) {
     let pixels = |value: Result<JsValue, JsValue>| Some(value.ok()?.as_f64()? as u32);
     let screen = Reflect::get(&window(), &"screen".into()).unwrap_or_default();
     let side = |name: &str| pixels(Reflect::get(&screen, &name.into())).unwrap_or(u32::MAX);
@@ -157,7 +154,7 @@ fn send_height() {
     // The screen of an iPhone keeps its sides when it is turned; a wider frame shows that it is.
     let is_turned = width > side("availWidth") && side("availWidth") < side("availHeight");
     let screen_height = side(if is_turned { "availWidth" } else { "availHeight" });
-    let [answered_width, answered_screen, answered_footer] = ANSWERED.get();
+    let [answered_width, answered_screen, answered_footer] = frame.answered.get();
     let is_new = width.abs_diff(answered_width) >= WIDTH_TOLERANCE;
     // After a small change of the width, a caption may have another line. That is left as it is.
     let footer = footer_height().filter(|_| is_new || width == answered_width);
@@ -165,7 +162,7 @@ fn send_height() {
     // A frame that is not shown has no width.
     if width > 0 && (is_new || screen_height != answered_screen || has_new_footer) {
         let footer = footer_height();
-        ANSWERED.set([width, screen_height, footer.unwrap_or_default()]);
+        frame.answered.set([width, screen_height, footer.unwrap_or_default()]);
         let height = wanted_height(width, screen_height, footer);
         frame_message::wanted_height(height).iter().for_each(post);
     }
