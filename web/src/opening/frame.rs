@@ -41,11 +41,12 @@ pub(crate) struct Frame {
     /// The width of the frame, the height of the screen and that of a figure's footer for which a
     /// height was sent last.
     answered: Cell<[u32; 3]>,
+    pub(super) sight: frame_sight::Sight,
 }
 
 impl Frame {
     pub(super) fn new(send: Callback<UserAction>) -> Self {
-        Self { send, answered: Cell::default() }
+        Self { send, answered: Cell::default(), sight: frame_sight::Sight::default() }
     }
 }
 

@@ -13,11 +13,13 @@ use web_sys::{Element, IntersectionObserverEntry};
 const ENOUGH_HEIGHT: f64 = 340.0;
 const THRESHOLDS: &str = r#"{"threshold":[0,0.1,0.2,0.3,0.4,0.5]}"#;
 
-thread_local! {
-    static IS_SLIDE_SHOWN: Cell<bool> = const { Cell::new(true) };
-    static IS_IN_SIGHT: Cell<bool> = const { Cell::new(true) };
+/// Whether a frame is seen. At first it is taken to be.
+#[derive(Default)]
+pub(super) struct Sight {
+    is_slide_left: Cell<bool>,
+    is_off_screen: Cell<bool>,
     /// Whether the host's last request opens a run, which may start to play.
-    static IS_LOADING: Cell<bool> = const { Cell::new(false) };
+    is_loading: Cell<bool>,
 }
 
 #[wasm_bindgen]
@@ -42,7 +44,8 @@ pub(super) fn watch(frame: &'static Frame) {
         let latest: IntersectionObserverEntry = entries.pop().unchecked_into();
         let is_in_sight = latest.intersection_ratio() >= 0.5
             || latest.intersection_rect().height() >= ENOUGH_HEIGHT;
-        if IS_IN_SIGHT.replace(is_in_sight) != is_in_sight {
+        let is_off_screen = !is_in_sight;
+        if frame.sight.is_off_screen.replace(is_off_screen) != is_off_screen {
             tell_page(frame);
         }
     });
@@ -53,14 +56,14 @@ pub(super) fn watch(frame: &'static Frame) {
 
 /// The slide with this frame is shown, or was left.
 pub(super) fn follow_slide(frame: &Frame, is_shown: bool) {
-    IS_SLIDE_SHOWN.set(is_shown);
+    frame.sight.is_slide_left.set(!is_shown);
     tell_page(frame);
 }
 
 /// Called before a request of this type is carried out.
 pub(super) fn before_request(frame: &Frame, kind: &str) {
-    IS_LOADING.set(kind == "load");
-    if kind == "pause" && !is_seen() {
+    frame.sight.is_loading.set(kind == "load");
+    if kind == "pause" && !is_seen(&frame.sight) {
         // Otherwise the run would go on when it is seen, although the host has paused it.
         frame.send.emit(UserAction::Slide(true));
     }
@@ -68,15 +71,15 @@ pub(super) fn before_request(frame: &Frame, kind: &str) {
 
 /// Called after a request has been carried out.
 pub(super) fn after_request(frame: &Frame) {
-    if IS_LOADING.take() && !is_seen() {
+    if frame.sight.is_loading.take() && !is_seen(&frame.sight) {
         tell_page(frame);
     }
 }
 
-fn is_seen() -> bool {
-    IS_SLIDE_SHOWN.get() && IS_IN_SIGHT.get()
+fn is_seen(sight: &Sight) -> bool {
+    !sight.is_slide_left.get() && !sight.is_off_screen.get()
 }
 
 fn tell_page(frame: &Frame) {
-    frame.send.emit(UserAction::Slide(is_seen()));
+    frame.send.emit(UserAction::Slide(is_seen(&frame.sight)));
 }
