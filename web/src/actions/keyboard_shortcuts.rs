@@ -1,6 +1,6 @@
 //! Keyboard shortcuts.
 
-use crate::actions::early_keys;
+use crate::actions::early_keys::EarlyKeys;
 use crate::actions::user_actions::{Dialog, UserAction};
 use crate::browser::full_screen::is_full_screen;
 use faultline_session::Command;
@@ -116,10 +116,14 @@ pub(crate) fn is_for_run(event: &KeyboardEvent) -> bool {
 ///
 /// While the user types text or a dialog is open, keys keep their usual meaning. `shortcuts` is
 /// whether single keys are shortcuts.
-pub(crate) fn action_for_key(event: &KeyboardEvent, shortcuts: bool) -> Option<UserAction> {
+pub(crate) fn action_for_key(
+    event: &KeyboardEvent,
+    shortcuts: bool,
+    early_keys: &EarlyKeys,
+) -> Option<UserAction> {
     let key = event.key();
     // The browser would close the dialog too, but tell the page only after further keys.
-    if key == "Escape" && (is_dialog_open() || early_keys::is_awaiting()) {
+    if key == "Escape" && (is_dialog_open() || early_keys.is_awaiting()) {
         return Some(UserAction::ShowDialog(None));
     }
     if key == "Escape"

@@ -3,7 +3,7 @@
 use super::Modal;
 use crate::actions::concepts_page::{self, ConceptsPage};
 use crate::actions::course_place::{COURSES_LINK, PRACTICE_LINK};
-use crate::actions::early_keys;
+use crate::actions::early_keys::EarlyKeys;
 use crate::actions::scenario_request::{ScenarioRequest, Source, WRITE_LINK};
 use crate::actions::user_actions::{Dialog, LowerView, Selection, Tab, Tool, UserAction};
 use crate::base::words::{self, TextArgument};
@@ -97,6 +97,7 @@ impl PaletteEntry {
 pub(crate) struct Props {
     /// Lists everything that can be found.
     pub(crate) entries: Callback<(), Vec<PaletteEntry>>,
+    pub(crate) early_keys: Rc<EarlyKeys>,
     pub(crate) send: Callback<UserAction>,
 }
 
@@ -134,7 +135,7 @@ impl TypedAhead {
 /// A text field and the entries that match the text. Enter chooses the highlighted one.
 #[component]
 pub(crate) fn CommandPalette(props: &Props) -> Html {
-    let typed = use_state(|| TypedAhead::of(&early_keys::take()));
+    let typed = use_state(|| TypedAhead::of(&props.early_keys.take()));
     let query = use_state(|| typed.text.clone());
     let (listed, has_texts) = use_entries(Some(&props.entries));
     let (entries, all) = &*listed;

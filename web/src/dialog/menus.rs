@@ -5,6 +5,7 @@ use super::header_menu::HeaderMenu;
 use super::scenario_library::ScenarioLibrary;
 use super::{language_choice, manual, share};
 use crate::actions::course_place::{COURSES_LINK, PRACTICE_LINK};
+use crate::actions::early_keys::EarlyKeys;
 use crate::actions::scenario_request::{ScenarioRequest, WRITE_LINK};
 use crate::actions::user_actions::{Dialog, UserAction};
 use crate::base::words;
@@ -15,6 +16,7 @@ use crate::code;
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::playback_controls::selected_index;
 use faultline_scenario::diagram;
+use std::rc::Rc;
 use yew::prelude::*;
 
 /// The page below the header.
@@ -26,6 +28,7 @@ pub(crate) struct MenuPage<'a> {
     pub(crate) recent_runs: Vec<(String, ScenarioRequest)>,
     /// The URL of the page of the manual that explains what is open.
     pub(crate) manual: &'static str,
+    pub(crate) early_keys: Rc<EarlyKeys>,
     pub(crate) send: &'a Callback<UserAction>,
 }
 
@@ -37,7 +40,8 @@ pub(crate) fn view(dialog: Dialog, page: MenuPage<'_>) -> Html {
         Dialog::Create => ("page-create", "create-menu", ".create-button", view_create(&page)),
         _ => {
             let system = (dialog == Dialog::Library).then_some(page.open_scenario.0);
-            return html! { <ScenarioLibrary open_scenario={page.open_scenario} {system} {send} /> };
+            let MenuPage { open_scenario, early_keys, .. } = page;
+            return html! { <ScenarioLibrary {open_scenario} {system} {early_keys} {send} /> };
         }
     };
     let title = words::plain(word);

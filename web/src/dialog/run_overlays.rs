@@ -7,6 +7,7 @@ use super::legend::Legend;
 use super::menus::{self, MenuPage};
 use super::partition::Partition;
 use super::share::{self, Share, TourTargets};
+use crate::actions::early_keys::EarlyKeys;
 use crate::actions::keyboard_shortcuts::SHORTCUTS;
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::{Dialog, UserAction};
@@ -16,6 +17,7 @@ use crate::figure::footer::file_title;
 use crate::opening::local_files;
 use crate::state::lab_handle::{LabHandle, ViewVersion};
 use faultline_session::saved;
+use std::rc::Rc;
 use yew::prelude::*;
 
 /// The page under it.
@@ -32,6 +34,7 @@ pub(crate) struct OverlayProps<'a> {
     pub(crate) recent_runs: &'a dyn Fn() -> Vec<(String, ScenarioRequest)>,
     /// Whether single keys are shortcuts.
     pub(crate) shortcuts: bool,
+    pub(crate) early_keys: &'a Rc<EarlyKeys>,
     pub(crate) send: &'a Callback<UserAction>,
 }
 
@@ -46,14 +49,14 @@ pub(super) static OVERLAYS: OverlaysChunk = OverlaysChunk { dialog, save };
 
 fn dialog(dialog: Dialog, page: &OverlayProps<'_>) -> Html {
     super::add_texts();
-    let (chrome, send) = (page.chrome, page.send.clone());
+    let (chrome, early_keys, send) = (page.chrome, page.early_keys.clone(), page.send.clone());
     let manual = super::manual::page_about(chrome, page.lab);
     match (dialog, page.lab.cloned()) {
         (Dialog::Library | Dialog::Systems | Dialog::Create | Dialog::Menu, _) => {
             let (open_scenario, recent_runs) = (page.open_scenario.clone(), (page.recent_runs)());
             menus::view(
                 dialog,
-                MenuPage { open_scenario, chrome, recent_runs, manual, send: &send },
+                MenuPage { open_scenario, chrome, recent_runs, manual, early_keys, send: &send },
             )
         }
         (Dialog::Offline, _) => super::offline::dialog(send),
@@ -73,7 +76,7 @@ fn dialog(dialog: Dialog, page: &OverlayProps<'_>) -> Html {
         },
         (Dialog::CommandPalette, Some(lab)) => {
             let entries = Callback::from(move |()| palette_entries(&lab, chrome));
-            html! { <CommandPalette {entries} {send} /> }
+            html! { <CommandPalette {entries} {early_keys} {send} /> }
         }
         (Dialog::Damage(node), Some(lab)) => html! { <DamageDialog {lab} {node} {send} /> },
         (Dialog::Partition, Some(lab)) => html! { <Partition {lab} {send} /> },

@@ -5,7 +5,7 @@ use super::library_order::{System, groups, topics};
 use super::system_search::{FoundSystems, use_found_systems};
 use super::thumbnails::{Thumbnails, use_thumbnails};
 use super::{Modal, close_and};
-use crate::actions::early_keys;
+use crate::actions::early_keys::EarlyKeys;
 use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::UserAction;
@@ -19,6 +19,7 @@ use crate::widgets::shared_widgets::open_playground;
 use faultline_scenario::listings::DESCRIPTIONS;
 use faultline_scenario::{LibraryRow, library, protocol_title};
 use faultline_teaching::course::Progress;
+use std::rc::Rc;
 use std::sync::Once;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
@@ -31,6 +32,7 @@ pub(super) struct Props {
     pub(super) open_scenario: (&'static str, String),
     /// The protocol whose stories are shown at first, instead of the gallery.
     pub(super) system: Option<&'static str>,
+    pub(super) early_keys: Rc<EarlyKeys>,
     pub(super) send: Callback<UserAction>,
 }
 
@@ -64,7 +66,7 @@ pub(super) fn ScenarioLibrary(props: &Props) -> Html {
             });
         }
     });
-    let ahead = use_state(|| TypedAhead::of(&early_keys::take()));
+    let ahead = use_state(|| TypedAhead::of(&props.early_keys.take()));
     let typed = use_state(|| ahead.text.clone());
     let found = use_found_systems(&typed);
     let thumbnails = use_thumbnails(system.is_none());

@@ -18,6 +18,7 @@ mod run;
 mod slider;
 mod view;
 
+use crate::actions::early_keys::EarlyKeys;
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::{Dialog, Tab, UserAction};
 use crate::browser::chunk::chunk;
@@ -73,6 +74,7 @@ pub(crate) trait Swarm: Any {
         dialog: Dialog,
         chrome: Chrome,
         shortcuts: bool,
+        early_keys: &Rc<EarlyKeys>,
         send: &Callback<UserAction>,
     ) -> Option<Html>;
     /// Paints the cells, after the page has been rendered.

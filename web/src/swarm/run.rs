@@ -3,6 +3,7 @@
 use super::change::SwarmChange;
 use super::painter::CellPainter;
 use super::{Props, Swarm, SwarmHandle};
+use crate::actions::early_keys::EarlyKeys;
 use crate::actions::scenario_request::{Route, ScenarioRequest};
 use crate::actions::user_actions::{Dialog, Tab, UserAction};
 use crate::base::words;
@@ -229,9 +230,10 @@ impl Swarm for SwarmRun {
         dialog: Dialog,
         chrome: Chrome,
         shortcuts: bool,
+        early_keys: &Rc<EarlyKeys>,
         send: &Callback<UserAction>,
     ) -> Option<Html> {
-        self.view_own_dialog(dialog, chrome, shortcuts, send)
+        self.view_own_dialog(dialog, chrome, shortcuts, early_keys, send)
     }
 
     fn was_drawn(&mut self, send: &Callback<UserAction>) {

@@ -2,6 +2,7 @@
 
 use super::run::SwarmRun;
 use super::{Props, chart};
+use crate::actions::early_keys::EarlyKeys;
 use crate::actions::user_actions::{Dialog, UserAction};
 use crate::base::words;
 use crate::browser::live_region::{Announcement, LiveRegion};
@@ -16,6 +17,7 @@ use faultline_kernel::RoleShape;
 use faultline_scenario::Input;
 use faultline_scenario::base::typography::group_digits;
 use faultline_session::Command;
+use std::rc::Rc;
 use yew::prelude::*;
 
 /// The keyboard shortcuts of this page, with the ids of their descriptions.
@@ -189,6 +191,7 @@ impl SwarmRun {
         dialog: Dialog,
         chrome: Chrome,
         shortcuts: bool,
+        early_keys: &Rc<EarlyKeys>,
         send: &Callback<UserAction>,
     ) -> Option<Html> {
         Some(match dialog {
@@ -199,7 +202,8 @@ impl SwarmRun {
             },
             Dialog::CommandPalette => {
                 let entries = Callback::from(move |()| palette_entries(chrome.may));
-                html! { <CommandPalette {entries} send={send.clone()} /> }
+                let (early_keys, send) = (early_keys.clone(), send.clone());
+                html! { <CommandPalette {entries} {early_keys} {send} /> }
             }
             _ => return None,
         })

@@ -1,26 +1,29 @@
 //! Events from outside the page's own elements: keys, changes of the address, dropped files.
 
 use super::page_turn::passes_key;
+use crate::actions::early_keys::EarlyKeys;
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::UserAction;
-use crate::actions::{course_place, early_keys, keyboard_shortcuts};
+use crate::actions::{course_place, keyboard_shortcuts};
 use crate::browser::browser_storage::shortcuts_enabled;
 use crate::opening::local_files;
 use gloo::events::EventListener;
+use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::KeyboardEvent;
 use yew::prelude::*;
 
 /// Listens to the keyboard, and to addresses that the user types or goes back to.
-pub(super) fn listen(act: Callback<UserAction>) -> [EventListener; 4] {
+pub(super) fn listen(act: Callback<UserAction>, early_keys: Rc<EarlyKeys>) -> [EventListener; 4] {
     let window = gloo::utils::window();
     let open_from_url = act.reform(|()| UserAction::Request(ScenarioRequest::address()));
     let redraw = act.reform(|()| UserAction::Redraw);
     let on_key = move |event: &web_sys::Event| {
         let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return };
-        if early_keys::keep(event) {
+        if early_keys.keep(event) {
             event.prevent_default();
-        } else if let Some(action) = keyboard_shortcuts::action_for_key(event, shortcuts_enabled())
+        } else if let Some(action) =
+            keyboard_shortcuts::action_for_key(event, shortcuts_enabled(), &early_keys)
         {
             // The browser scrolls the host with a key that the page has no use for.
             if !passes_key(|| act.emit(action)) {

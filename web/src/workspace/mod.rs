@@ -36,9 +36,10 @@ mod way_back;
 mod why;
 mod writing;
 
+use crate::actions::course_place;
+use crate::actions::early_keys::EarlyKeys;
 use crate::actions::scenario_request::OpeningStatus;
 use crate::actions::user_actions::UserAction;
-use crate::actions::{course_place, early_keys};
 use crate::browser::address_bar::AddressBar;
 use crate::browser::browser_storage::shortcuts_enabled;
 use crate::browser::full_screen::is_full_screen;
@@ -75,6 +76,7 @@ pub(crate) struct Workspace {
     /// What the parts of the page were last given of the run.
     view_version: ViewVersion,
     dialog: OpenDialog,
+    early_keys: Rc<EarlyKeys>,
     /// Another scenario that is being loaded, or could not be.
     opening: OpeningStatus,
     overlay_status: ChunkStatus,
@@ -132,6 +134,7 @@ impl Component for Workspace {
         let (start, link) = (ctx.props(), ctx.link());
         let visit = start.visit.take().expect("the page is created once");
         let (options, send) = (start.options.clone(), link.callback(Msg::UserAction));
+        let early_keys = Rc::<EarlyKeys>::default();
         let mut page = Self {
             link: link.clone(),
             view_version: ViewVersion::default(),
@@ -153,8 +156,9 @@ impl Component for Workspace {
             waits_for_click: options.start_on_click && visit.mode.tour().is_none(),
             visible: true,
             _visibility: ViewportObserver::watch(link.callback(Msg::Visibility)),
-            _listeners: Vec::from(listen::listen(send.clone())),
+            _listeners: Vec::from(listen::listen(send.clone(), early_keys.clone())),
             visits: Visits { shown: visit, left: stored_visits::stored() },
+            early_keys,
             options,
             send,
         };
@@ -188,7 +192,7 @@ impl Component for Workspace {
             Msg::PartLoaded => self.part_loaded(),
             Msg::HostMessage(message) => self.handle_message(message),
         }
-        early_keys::follow(self.dialog.get(), self.is_dialog_loaded());
+        self.early_keys.follow(self.dialog.get(), self.is_dialog_loaded());
         self.follow_visit();
         self.follow_changes();
         self.address_bar.schedule_update();

@@ -77,7 +77,8 @@ impl Workspace {
             return None;
         }
         if let Run::Swarm(swarm) = &visit.run
-            && let Some(own) = swarm.borrow().view_dialog(dialog, chrome, self.shortcuts, send)
+            && let Some(own) =
+                swarm.borrow().view_dialog(dialog, chrome, self.shortcuts, &self.early_keys, send)
         {
             return Some(own);
         }
@@ -89,6 +90,7 @@ impl Workspace {
             tour_targets: &|| self.tour().map(|(tour, place)| (tour.share)(place)),
             recent_runs: &|| self.visits.left.recent(),
             shortcuts: self.shortcuts,
+            early_keys: &self.early_keys,
             send,
         };
         Some((dialogs::loaded()?.dialog)(dialog, &page))
