@@ -1,7 +1,6 @@
 //! Carries out what the user does, as far as that is the same for every kind of run.
 
 use super::Workspace;
-use super::page_turn::pass_to_host;
 use super::run::Run;
 use crate::actions::course_place;
 use crate::actions::user_actions::{Dialog, Tab, UserAction};
@@ -142,7 +141,7 @@ impl Workspace {
             || is_chosen.then(|| visit.show_tab(None)).is_some()
             || visit.attention.inspected.take().is_some();
         if !has_closed {
-            if is_full_screen() { toggle_full_screen() } else { pass_to_host("Escape") }
+            if is_full_screen() { toggle_full_screen() } else { self.pass_to_host("Escape") }
         }
     }
 }

@@ -1,6 +1,5 @@
 //! Events from outside the page's own elements: keys, changes of the address, dropped files.
 
-use super::page_turn::passes_key;
 use crate::actions::early_keys::EarlyKeys;
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::UserAction;
@@ -8,13 +7,18 @@ use crate::actions::{course_place, keyboard_shortcuts};
 use crate::browser::browser_storage::shortcuts_enabled;
 use crate::opening::local_files;
 use gloo::events::EventListener;
+use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::KeyboardEvent;
 use yew::prelude::*;
 
 /// Listens to the keyboard, and to addresses that the user types or goes back to.
-pub(super) fn listen(act: Callback<UserAction>, early_keys: Rc<EarlyKeys>) -> [EventListener; 4] {
+pub(super) fn listen(
+    act: Callback<UserAction>,
+    early_keys: Rc<EarlyKeys>,
+    has_passed_key: Rc<Cell<bool>>,
+) -> [EventListener; 4] {
     let window = gloo::utils::window();
     let open_from_url = act.reform(|()| UserAction::Request(ScenarioRequest::address()));
     let redraw = act.reform(|()| UserAction::Redraw);
@@ -25,8 +29,10 @@ pub(super) fn listen(act: Callback<UserAction>, early_keys: Rc<EarlyKeys>) -> [E
         } else if let Some(action) =
             keyboard_shortcuts::action_for_key(event, shortcuts_enabled(), &early_keys)
         {
+            has_passed_key.set(false);
+            act.emit(action);
             // The browser scrolls the host with a key that the page has no use for.
-            if !passes_key(|| act.emit(action)) {
+            if !has_passed_key.get() {
                 event.prevent_default();
             }
         }

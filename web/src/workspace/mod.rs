@@ -60,6 +60,7 @@ use overlays::ChunkStatus;
 use reading_position::ReadingPosition;
 use run::Run;
 use start::Start;
+use std::cell::Cell;
 use std::rc::Rc;
 use visit::Visit;
 use visits::Visits;
@@ -94,6 +95,8 @@ pub(crate) struct Workspace {
     glossary: bool,
     shortcuts: bool,
     escape_count: u32,
+    /// Tells the listener of keys that the action of its key has handed that to the host.
+    has_passed_key: Rc<Cell<bool>>,
     playback_refs: PlaybackRefs,
     frame_loop: FrameLoop,
     frame: Option<AnimationFrame>,
@@ -135,6 +138,8 @@ impl Component for Workspace {
         let visit = start.visit.take().expect("the page is created once");
         let (options, send) = (start.options.clone(), link.callback(Msg::UserAction));
         let early_keys = Rc::<EarlyKeys>::default();
+        let has_passed_key = Rc::<Cell<bool>>::default();
+        let listeners = listen::listen(send.clone(), early_keys.clone(), has_passed_key.clone());
         let mut page = Self {
             link: link.clone(),
             view_version: ViewVersion::default(),
@@ -150,13 +155,14 @@ impl Component for Workspace {
             glossary: visit.mode.place().is_some(),
             shortcuts: shortcuts_enabled(),
             escape_count: 0,
+            has_passed_key,
             playback_refs: PlaybackRefs::default(),
             frame_loop: FrameLoop::default(),
             frame: None,
             waits_for_click: options.start_on_click && visit.mode.tour().is_none(),
             visible: true,
             _visibility: ViewportObserver::watch(link.callback(Msg::Visibility)),
-            _listeners: Vec::from(listen::listen(send.clone(), early_keys.clone())),
+            _listeners: Vec::from(listeners),
             visits: Visits { shown: visit, left: stored_visits::stored() },
             early_keys,
             options,

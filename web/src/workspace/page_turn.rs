@@ -1,11 +1,7 @@
 //! Where the keys of a clicker go when no story takes them.
 
+use super::Workspace;
 use crate::opening::host_messages::host_messages;
-use std::cell::Cell;
-
-thread_local! {
-    static HAS_PASSED_KEY: Cell<bool> = const { Cell::new(false) };
-}
 
 /// Scrolls the text of a concept or of the map by most of its height; `false` at its end.
 pub(super) fn scroll_text(forward: bool) -> bool {
@@ -18,18 +14,13 @@ pub(super) fn scroll_text(forward: bool) -> bool {
     })
 }
 
-/// Hands a key for which the page has no use to the page that embeds it, if there is one.
-pub(super) fn pass_to_host(key: &str) {
-    // Only an embedded page loads them.
-    if let Some(messages) = host_messages::loaded() {
-        (messages.pass_on)(key);
-        HAS_PASSED_KEY.set(true);
+impl Workspace {
+    /// Hands a key for which the page has no use to the page that embeds it, if there is one.
+    pub(super) fn pass_to_host(&self, key: &str) {
+        // Only an embedded page loads them.
+        if let Some(messages) = host_messages::loaded() {
+            (messages.pass_on)(key);
+            self.has_passed_key.set(true);
+        }
     }
-}
-
-/// Carries out the action of a key, and returns whether it has handed the key to the host.
-pub(super) fn passes_key(act: impl FnOnce()) -> bool {
-    HAS_PASSED_KEY.set(false);
-    act();
-    HAS_PASSED_KEY.get()
 }

@@ -1,7 +1,7 @@
 //! The page in a lecture: its figure, the keys of a clicker, the slide around it, and its tab.
 
 use super::Workspace;
-use super::page_turn::{pass_to_host, scroll_text};
+use super::page_turn::scroll_text;
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::base::words;
 use crate::browser::full_screen::{is_full_screen, toggle_full_screen};
@@ -47,7 +47,7 @@ impl Workspace {
         let is_text = self.chrome().is_in_text;
         let is_used = if is_text { scroll_text(forward) } else { self.turn(forward) };
         if !is_used && !course::turn_page(forward, &self.send) {
-            pass_to_host(if forward { "PageDown" } else { "PageUp" });
+            self.pass_to_host(if forward { "PageDown" } else { "PageUp" });
         }
     }
 
