@@ -254,7 +254,7 @@ slowTest("with a thousand nodes only some links are drawn, and the page still wo
   await user.press("One step forward");
   await user.waitForRedraw();
   assert.ok((await readDiagram(user)).links.length <= 400);
-  const tools = user.scope.getByRole("group", { name: "Tools" });
+  const tools = user.scope.getByRole("region", { name: "Tools" });
   assert.equal(await tools.getByRole("button", { name: "Heal" }).isVisible(), false);
   await user.node("n500").focus();
   await user.page.keyboard.press("Enter");

@@ -18,6 +18,26 @@ async function run(user) {
   return { seconds: await user.seconds(), nodes, warns: await warns(user.page) };
 }
 
+/** What the tabs and a node's card have, if the address has opened a list of the run's data. */
+async function openPanels(user, playing) {
+  const { page } = user;
+  const has = async (tab, selector) => (await visible(page.getByRole("button", { name: tab }))) &&
+    visible((await user.openTab(tab)).locator(selector));
+  const opensAny = await visible(page.locator(".tab-panel").locator(".events, .properties"));
+  const events = opensAny && (await has("Events", ".events"));
+  const properties = opensAny && (await has("Guarantees", ".properties"));
+  let inspector = false;
+  if (!playing && new URL(page.url()).searchParams.has("panels")) {
+    await user.nodeButtons().first().press("Enter");
+    await page.locator(".actions[aria-busy=false]").waitFor();
+    const more = page.locator(".actions").getByRole("button", { name: "More" });
+    if (await visible(more)) await more.click();
+    inspector = await visible(page.locator(".card-state"));
+    await page.keyboard.press("Escape");
+  }
+  return { events, properties, inspector };
+}
+
 /** An address with options: what is shown, and whether the run plays. */
 async function address(user, site, { query, fragment, playing }) {
   const { page } = user;
@@ -25,10 +45,7 @@ async function address(user, site, { query, fragment, playing }) {
   const speed = clockList(page, "Speed").locator("option:checked");
   const parts = {
     timeline: page.getByRole("slider", { name: "Timeline" }),
-    events: page.getByRole("region", { name: "Events" }),
-    properties: page.getByRole("region", { name: "Properties" }),
     story: page.locator("[aria-current=step]"),
-    inspector: page.getByRole("region", { name: "Nothing selected" }),
     sentence: page.getByRole("region", { name: "Latest event" }),
     playground: page.getByRole("region", { name: "What is going on" }),
     logs: page.getByRole("region", { name: "Logs" }),
@@ -40,9 +57,11 @@ async function address(user, site, { query, fragment, playing }) {
     ...Object.fromEntries(["Play", "Pause", "Start", "Share"]
       .map((name) => [name, user.button(name)])),
   };
+  let panels;
   return async () => {
     const shown = {};
     for (const [name, locator] of Object.entries(parts)) shown[name] = await visible(locator);
+    Object.assign(shown, await (panels ??= openPanels(user, playing)));
     return {
       ...(playing ? { warns: await warns(page) } : await run(user)),
       shown,

@@ -226,7 +226,7 @@ test("with edit=0 no key changes a swarm", async (t) => {
   const { page, pageErrors } = await open(t, "a-quarter-lost", { query: `${ALONE}&edit=0` });
   await page.keyboard.press("Control+z");
   await page.getByRole("alert").getByText("only lets you watch").waitFor();
-  assert.equal(await page.getByRole("group", { name: "Tools" }).isVisible(), false);
+  assert.equal(await page.getByRole("region", { name: "Tools" }).isVisible(), false);
   assert.deepEqual(pageErrors, []);
 });
 

@@ -103,6 +103,10 @@ pub(crate) struct Chrome {
     pub(crate) is_lesson: bool,
     /// Whether a button brings the tools that a lesson leaves out.
     pub(crate) can_unfold: bool,
+    /// Whether the lesson leaves some out in a wide window too.
+    pub(crate) is_calm: bool,
+    /// Whether the playback controls are in their slot.
+    pub(crate) has_playback: bool,
     /// Whether warnings and answers are in the guide. Without one they lie over the page.
     pub(crate) has_notices: bool,
     /// Whether the guide has the latest event.
@@ -204,8 +208,14 @@ pub(crate) fn chrome(
     let tabs = Tabs::of(guide, grid.side, run, may.change, (options, size));
     let has_toolbar = may.change && (guide != Guide::Tour || run.is_unfolded && !run.has_task);
     let has_data = is_in_text || address.panels.has_column();
+    // In a frame, *Continue* is enough for a story, unless the address names panels.
+    let is_calm = guide == Guide::Tour
+        || is_lesson && address.embed && !address.details && grid.has_time && !is_in_text;
+    let has_timeline = !matches!(guide, Guide::Welcome | Guide::Tour);
     Chrome {
         grid,
+        is_calm,
+        has_playback: grid.has_time && has_timeline && (!is_calm || run.is_unfolded),
         header: match guide {
             Guide::Welcome => Header::Home,
             _ if grid.side == Side::Caption && stage == Staged::Picture => Header::Hidden,
@@ -232,7 +242,7 @@ pub(crate) fn chrome(
         shows_run: mode.question().is_none() && (!is_in_text || run.is_example),
         hides_guide: stage == Staged::Comparison && size == SizeClass::Narrow,
         has_toolbar,
-        has_timeline: !matches!(guide, Guide::Welcome | Guide::Tour),
+        has_timeline,
         inspection: match guide {
             Guide::Welcome => Inspection::Nothing,
             Guide::Story | Guide::Playground if has_data => Inspection::State,

@@ -235,6 +235,15 @@ fn the_option_panels_chooses_the_tabs_and_opens_the_one_that_it_names() {
 }
 
 #[test]
+fn a_story_in_a_frame_has_playback_controls_only_on_request() {
+    for run in states(STORY) {
+        let has_playback = |query| with_query(&Mode::Run, run, query, Host::Frame).has_playback;
+        assert_eq!(has_playback("embed=1"), run.is_unfolded);
+        assert!(has_playback("embed=1&panels=captions") && !has_playback("embed=1&controls=none"));
+    }
+}
+
+#[test]
 fn a_tour_has_tools_only_on_request_and_nothing_but_its_moves_during_a_task() {
     for run in states(STORY) {
         let chrome = on_page(&TOUR, run);

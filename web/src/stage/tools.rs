@@ -25,8 +25,9 @@ pub(super) fn view(props: &Props, slots: &Slots) -> Html {
     };
     let heal = props.send.reform(|_: MouseEvent| UserAction::Do(Command::Intervene(Input::Heal)));
     html! {
-        <div class="tools-area" hidden={!props.has_tools_row()}>
-            <div class="tools" role="group" aria-label={words::plain("page-tools")}>
+        <div class="tools-area" hidden={!props.has_tools_row()} role="region"
+            aria-label={words::plain("page-tools")}>
+            <div class="tools">
                 if props.chrome.has_toolbar {
                     <div class="action-slot">{ actions }</div>
                     { tool(Tool::Cut, Icon::Cut, "page-tool-cut") }

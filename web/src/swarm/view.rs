@@ -126,8 +126,9 @@ impl SwarmRun {
             tool(Icon::Cut, "partition", self.callback(send, split))
         };
         html! {
-            <div class="tools-area" hidden={!editable}>
-                <div class="tools swarm-tools" role="group" aria-label={words::plain("page-tools")}>
+            <div class="tools-area" hidden={!editable} role="region"
+                aria-label={words::plain("page-tools")}>
+                <div class="tools swarm-tools">
                     <button type="button" class="tool action"
                         onclick={self.callback(send, |run, _| run.make_request())}>
                         { icon(Icon::Pencil) }<span>{ request }</span>

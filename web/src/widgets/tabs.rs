@@ -2,7 +2,7 @@
 
 use crate::actions::user_actions::{Tab, UserAction};
 use crate::base::words;
-use crate::chrome::{Chrome, Guide, Sheet};
+use crate::chrome::{Chrome, Sheet};
 use crate::widgets::icons::{Icon, icon};
 use yew::prelude::*;
 
@@ -67,7 +67,6 @@ impl TabsView<'_> {
     /// The button that brings a lesson's tools, or on a phone pulls the open tab up.
     fn view_switch(&self) -> Html {
         let Sheet { is_unfolded, is_pulled_up, .. } = self.sheet;
-        let is_tour = self.chrome.guide == Guide::Tour;
         let button = |class: Classes, word, sign, is_on: bool, action: UserAction| {
             html! {
                 <button type="button" {class} aria-expanded={is_on.to_string()}
@@ -78,8 +77,8 @@ impl TabsView<'_> {
         };
         html! { <>
             if self.chrome.can_unfold {
-                { button(classes!("unfold", is_tour.then_some("of-tour")), "page-tools",
-                    Icon::Tools, is_unfolded, UserAction::Unfold(!is_unfolded)) }
+                { button(classes!("unfold", self.chrome.is_calm.then_some("is-calm")),
+                    "page-tools", Icon::Tools, is_unfolded, UserAction::Unfold(!is_unfolded)) }
             }
             if self.open.is_some() {
                 { button(classes!("pull-up"), "page-pull-up", Icon::Chevron, is_pulled_up,

@@ -55,7 +55,7 @@ impl Workspace {
                 { opening_banner(&self.opening, send) }
                 { self.view_overlay_status() }
                 <Answer answer={visit.attention.answer.clone()} />
-                <div ref={self.hint_slot.clone()}></div>
+                <div aria-live="polite" ref={self.hint_slot.clone()}></div>
             </div>
         }
     }

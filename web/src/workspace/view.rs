@@ -189,7 +189,7 @@ impl Workspace {
         match chrome.guide {
             Guide::Welcome => Some(view_tours()),
             Guide::Tour | Guide::Script => self.view_presenter(lab),
-            _ if !chrome.grid.has_time => None,
+            _ if !chrome.has_playback => None,
             _ => {
                 let until = stage_handling::loaded().filter(|_| chrome.has_toolbar);
                 Some(html! {

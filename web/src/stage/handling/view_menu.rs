@@ -94,9 +94,12 @@ impl Handling {
             Some(view) => words::say("page-view-named", &[("view", view.into())]),
             None => words::plain("page-view-menu"),
         };
+        // The name has both words that the button may show.
+        let more = words::plain("page-actions-more");
+        let name = format!("{name}. {more}");
         let label = html! { <>
             <span class={classes!("view-name", shown(&others).map(|_| "is-current"))}>
-                { shown(&others).unwrap_or_else(|| words::plain("page-actions-more")) }
+                { shown(&others).unwrap_or(more) }
             </span>
             <span class="view-short">{ words::plain("page-view-menu") }</span>
         </> };
