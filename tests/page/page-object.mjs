@@ -65,7 +65,7 @@ export class PageUser {
     await this.scope.locator(".tab-panel[aria-busy=true]").waitFor({ state: "detached" });
     // The page loads the handling of the stage when a pointer comes near.
     await this.scope.locator(".stage").dispatchEvent("pointermove");
-    await this.scope.locator(".zoom-buttons").waitFor({ state: "attached" });
+    await this.scope.locator(".stroke-effect").waitFor({ state: "attached" });
   }
 
   /** The page, or the frame with the lab, which is drawn at times of its own. */
