@@ -59,7 +59,7 @@ page-code-search = Find a run that breaks it
 page-code-stop = Stop the search
 page-code-searching = Trying runs with random faults …
 page-code-shrinking = A run has failed. Removing the faults that are not needed to make it fail …
-page-code-none = None of { $count } runs with random faults broke it. Settings, under Details, has more kinds of faults.
+page-code-none = None of { $count } runs with random faults broke it. The tab Setup has more kinds of faults.
 
 page-code-exercises = Exercises
 page-code-task = Your task

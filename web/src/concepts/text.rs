@@ -165,9 +165,9 @@ fn view_own_diagram(concept: &ConceptSummary) -> Html {
     }
 }
 
-/// What to try in the run, if there is one. Where it names the settings, it has a button for them.
+/// What to try in the run, if there is one. Where it names *Setup*, that word opens the tab.
 pub(super) fn view_task(task: &'static str, send: &Callback<UserAction>) -> Html {
-    let settings = words::plain("page-settings");
+    let settings = words::plain("page-setup");
     let text = task.split_once(&settings).map_or_else(
         || html! { task },
         |(before, after)| {

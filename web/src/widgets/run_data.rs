@@ -1,4 +1,4 @@
-//! The styles with which *Details* and other views show the data of a run.
+//! The styles with which the tabs, the cards and the views show the data of a run.
 
 use crate::browser::mount_page;
 use std::sync::Once;

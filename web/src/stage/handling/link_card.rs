@@ -16,7 +16,7 @@ use faultline_session::describe;
 use faultline_sim::{MessageScope, Override};
 use yew::prelude::*;
 
-/// A node with more links than these lists them only in *Details*.
+/// A node with more links than these lists them only with its state.
 const LISTED_LINKS_MAX: usize = 8;
 
 /// Adds the latency and the loss to what a link offers. A trace has no such settings.

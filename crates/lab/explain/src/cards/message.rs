@@ -11,7 +11,7 @@ use faultline_session::picture::sequence::past::Past;
 use faultline_session::{Session, StoryPhase, describe};
 use faultline_sim::{Condition, EventKind, FlightStatus, FlightView, Log, MessageId, World};
 
-/// A longer message or log entry of a program loses its middle. The details have all of it.
+/// A longer message or log entry of a program loses its middle. *More* has all of it.
 pub(super) const BODY_CHARS_MAX: usize = 400;
 
 /// The card of a message that has been sent; `None` if the run has no such message.
