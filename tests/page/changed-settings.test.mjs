@@ -14,6 +14,7 @@ async function open(t, protocol, viewport = { width: 1280, height: 800 }) {
   const fragment = scenarioFragment("playground", protocol);
   const options = { fragment, story: true, query: "t=300", viewport };
   const user = await PageUser.open(t, browser, await servePage(t), options);
+  await user.openTab("Setup");
   const report = user.page.getByRole("region", { name: "What the change did" });
   return { user, page: user.page, report };
 }
@@ -42,10 +43,9 @@ test("a change from now on is a forecast, which the next action ends", async (t)
   assert.deepEqual(user.pageErrors, []);
 });
 
-slowTest("a phone shows the report below Settings, also if nothing differs", async (t) => {
+slowTest("a phone shows the report above Setup, also if nothing differs", async (t) => {
   const { user, page, report } = await open(t, "raft", { width: 320, height: 568 });
-  await page.locator(".drawer-toggle").click();
-  await user.press("All settings");
+  await page.locator(".settings-group summary", { hasText: "Protocol" }).click();
   await page.getByRole("switch", { name: "Joint consensus" }).click();
   await report.getByText("No difference was measured. Elections: 1 either way.").waitFor();
   assert.deepEqual(await axeViolations(page), []);
@@ -86,7 +86,7 @@ slowTest("the offer of PreVote calms a cut link, and leads to Compare", async (t
   const viewport = { width: 1280, height: 760 };
   const options = { fragment, story: true, query: "t=1700", viewport };
   const user = await PageUser.open(t, browser, await servePage(t), options);
-  await user.page.locator(".column-tabs").getByText("Playground").click();
+  await user.press("Playground");
   await user.press(/PreVote/);
   await user.page.getByText(/^Replayed with PreVote\..* 1 election instead of \d+/).waitFor();
   const hidden = await user.page.locator(".explanation > p")
@@ -100,7 +100,11 @@ slowTest("the offer of PreVote calms a cut link, and leads to Compare", async (t
 slowTest("Undo reaches the reader's own run after many replays", async (t) => {
   const { user, page, report } = await open(t, "raft");
   await user.actOnNode("n5", "Crash");
-  await user.press("All settings");
+  // A setting is in sight once: as a slider, or else as a field.
+  await page.locator(".settings-group summary", { hasText: "Protocol" }).click();
+  assert.equal(await page.getByRole("spinbutton", { name: /^servers$/i }).count(), 0);
+  await user.press("Type exact values for the sliders");
+  await page.getByRole("slider", { name: "Servers" }).waitFor({ state: "hidden" });
   for (const count of [3, 4, 3, 4, 3, 4, 3, 4, 3]) {
     await setServers(user, count);
     await report.getByText(`set to ${count}`).waitFor();
@@ -134,8 +138,7 @@ test("at a question, no report looks ahead", async (t) => {
   assert.match(await report.locator(".change-text").innerText(), /^[^.]*\.\s*$/);
   await user.press("Undo this change");
   await user.button(/Another/).waitFor();
-  await user.press("Details");
-  await user.press("Settings");
+  await (await user.openTab("Setup")).getByRole("searchbox").fill("servers");
   for (const count of [4, 5]) {
     await setServers(user, count);
     await report.getByText(`set to ${count}`).waitFor();

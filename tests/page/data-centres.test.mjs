@@ -18,7 +18,7 @@ async function open(t) {
   return { user, page, enter, drawn: (text) => page.locator(".picture").getByText(text) };
 }
 
-test("two data centres are made, moved apart, cut off, crashed and merged", async (t) => {
+test("two data centres are made, changed, merged, and chosen in Setup", async (t) => {
   const { user, page, enter, drawn } = await open(t);
   await user.actOnNode("n4", "Move to a new data centre");
   await user.actOnNode("n5", "Move to data centre 2");
@@ -36,6 +36,18 @@ test("two data centres are made, moved apart, cut off, crashed and merged", asyn
   await user.press("Undo");
   await drawn("80 ms").waitFor();
   await page.getByRole("button", { name: "You crashed data centre 2." }).waitFor();
+  const choice = (await user.openTab("Setup")).getByRole("group", { name: "Data centres" });
+  const chosen = (name) => choice.getByRole("button", { name, exact: true, pressed: true });
+  await chosen("3 + 2").waitFor();
+  await user.press("2 + 2 + 1");
+  await drawn("data centre 3").waitFor();
+  await user.press("Undo");
+  await chosen("3 + 2").waitFor();
+  await user.press("Custom");
+  await user.act("Move to data centre 1");
+  await chosen("Custom").waitFor();
+  await user.press("One");
+  await centre.waitFor({ state: "detached" });
   assert.doesNotMatch(await page.locator("body").ariaSnapshot(), /\bn[6-9]\b/);
   assert.deepEqual(user.pageErrors, []);
 });

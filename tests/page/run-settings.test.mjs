@@ -9,15 +9,18 @@ import { browser } from "./shared-browser.mjs";
 
 const SIZES = [[1280, 800], [390, 844], [320, 568]];
 
-/** Opens the settings of the story about a leader that is cut off. */
-async function openSettings(t, [width, height]) {
+/** Unfolds a group of settings. */
+const unfold = (user, group) =>
+  user.page.getByRole("group", { name: group }).locator("summary").click();
+
+/** Opens a group of settings in the story about a leader that is cut off. */
+async function openSettings(t, [width, height], group = "Protocol") {
   const site = await servePage(t);
   const fragment = scenarioFragment("leader-cut-off");
   const options = { fragment, story: true, viewport: { width, height } };
   const user = await PageUser.open(t, browser, site, options);
-  await user.press("Details");
-  await user.page.getByRole("button", { name: "Settings", exact: true }).click();
-  await user.page.getByRole("group", { name: "Protocol" }).waitFor();
+  await user.openTab("Setup");
+  await unfold(user, group);
   await user.waitUntilStill();
   return user;
 }
@@ -93,8 +96,9 @@ slowTest("a choice is offered by its names, and follows the way back", async (t)
 });
 
 test("a node that is selected can be slow alone", async (t) => {
-  const user = await openSettings(t, SIZES[0]);
+  const user = await openSettings(t, SIZES[0], "Network");
   await user.node("n3").click();
+  await unfold(user, "Only n3");
   const own = user.page.getByRole("group", { name: "Only n3" });
   await own.getByRole("spinbutton", { name: "shortest latency of messages" }).fill("200");
   await user.page.keyboard.press("Tab");
@@ -111,11 +115,12 @@ test("a node that is selected can be slow alone", async (t) => {
 });
 
 test("links get a bandwidth from now on, and then have a queue", async (t) => {
-  const user = await openSettings(t, SIZES[0]);
+  const user = await openSettings(t, SIZES[0], "Network");
   const queue = field(user, "messages that can wait at a link");
   assert.equal(await queue.count(), 0);
   await enter(user, "bandwidth from now on.*", 20);
   assert.equal(await queue.inputValue(), "8");
+  await unfold(user, "What happens, and when");
   await field(user, "Links now carry 20.*").waitFor();
   await enter(user, "bandwidth from now on.*", 0);
   await queue.waitFor({ state: "detached" });
@@ -123,10 +128,10 @@ test("links get a bandwidth from now on, and then have a queue", async (t) => {
 });
 
 test("clients read and write as often as is set", async (t) => {
-  const user = await openSettings(t, SIZES[0]);
+  const user = await openSettings(t, SIZES[0], "Clients and randomness");
   await enter(user, "time between two requests of clients \\(0: no clients\\)", 20);
   await enter(user, "share of requests that read", 100);
-  await user.press("Back from Settings");
+  await user.button("Setup").focus();
   await user.find("Clients");
   const clients = user.page.getByRole("region", { name: "Clients" });
   await user.press("Play");
@@ -135,7 +140,7 @@ test("clients read and write as often as is set", async (t) => {
 });
 
 test("an intervention happens at another time, or not at all", async (t) => {
-  const user = await openSettings(t, SIZES[0]);
+  const user = await openSettings(t, SIZES[0], "What happens, and when");
   const happens = user.page.getByRole("group", { name: "What happens, and when" });
   const split = happens.getByRole("spinbutton", { name: /^The network splits/ });
   await split.fill("5");
@@ -150,7 +155,7 @@ test("an intervention happens at another time, or not at all", async (t) => {
 });
 
 slowTest("a broken rule is switched on, and a short run is found that shows it", async (t) => {
-  const user = await openSettings(t, SIZES[0]);
+  const user = await openSettings(t, SIZES[0], "Break a rule");
   await user.page.getByRole("switch", { name: /without checking that they still lead/ }).click();
   await user.page.getByRole("button", { name: "Find a run that shows it" }).click();
   user.page.setDefaultTimeout(60_000);
@@ -159,8 +164,7 @@ slowTest("a broken rule is switched on, and a short run is found that shows it",
   await user.press("Try random runs");
   await user.press("Open this run");
   await user.press("Go to the latest moment");
-  await user.chooseView("Details");
-  await user.page.getByRole("region", { name: "Properties" }).getByText("broken").first().waitFor();
+  await (await user.openTab("Guarantees")).getByText("broken").first().waitFor();
   assert.deepEqual(user.pageErrors, []);
 });
 
@@ -168,10 +172,11 @@ test("a changed setting says what it does to interventions", async (t) => {
   const fragment = `${scenarioFragment("first-leader")}&t=300000`;
   const user = await PageUser.open(t, browser, await servePage(t), { fragment });
   await user.actOnNode("n5", "Crash");
-  await user.press("Settings");
-  const settings = user.page.getByRole("region", { name: "Settings" });
+  const settings = await user.openTab("Setup");
+  await unfold(user, "What happens, and when");
+  await unfold(user, "Protocol");
   await settings.getByRole("spinbutton", { name: /^n5 crashes/ }).waitFor();
   await enter(user, "servers", 3);
-  await settings.getByText(/actions? no longer appl.* left out/).waitFor();
+  await user.page.getByText(/actions? no longer appl.* left out/).waitFor();
   assert.deepEqual(user.pageErrors, []);
 });

@@ -11,6 +11,7 @@ async function open(t, protocol, scene = "sandbox", ms = 300) {
   const options = { fragment: scenarioFragment(scene, protocol), story: true, query: `t=${ms}` };
   const user = await PageUser.open(t, browser, await servePage(t), options);
   const { page } = user;
+  await user.openTab("Setup");
   const slider = (name) => page.getByRole("slider", { name });
   const shows = (id, text) =>
     page.locator(`[data-control=${id}]`).getByText(text, { exact: true }).waitFor();
@@ -70,6 +71,7 @@ test("a new rumour is compared with the one before the slider was moved", async 
   await user.press("Tell n1 a new rumour");
   await page.locator(".picture").getByText("1 of 30 know").waitFor();
   await page.locator(".picture").getByText(/^Before: Loss 0/).first().waitFor();
+  await user.openTab("Events");
   await page.locator(".journal").getByText("n1 starts to spread").last().waitFor();
   assert.deepEqual(user.pageErrors, []);
 });
@@ -86,7 +88,8 @@ test("a replay is reported, and is undone in order with the loss before it", asy
   }
   await page.getByText(/^Replayed with Heartbeat set to 200\sms/).waitFor();
   await explanation.getByText("although the leader is healthy").waitFor();
-  await page.getByRole("region", { name: "What happened" }).getByText(/40\s%/).waitFor();
+  await (await user.openTab("Events")).getByText(/40\s%/).waitFor();
+  await user.openTab("Setup");
   assert.deepEqual([await user.seconds(), await slider("Heartbeat").boundingBox()], [0.3, place]);
   for (const [button, value] of [["Undo", 80], ["Undo", 50], ["Redo", 80], ["Undo", 50]]) {
     await user.press(button);
@@ -111,7 +114,10 @@ test("a change is explained until the next action, and Start again keeps it", as
   await user.actOnNode("n2", "Crash");
   await told.waitFor({ state: "detached" });
   await user.press("Start again");
-  await user.button("You crashed n2.").waitFor({ state: "detached" });
+  await user.node("n2").and(user.button(/crashed/)).waitFor({ state: "detached" });
+  await user.openTab("Events");
+  assert.equal(await user.button("You crashed n2.").count(), 0);
+  await user.openTab("Setup");
   await shows("servers", "7");
   await user.press("Reset");
   await shows("servers", "5");
@@ -136,7 +142,7 @@ slowTest("the size of gossip leads from a newcomer to a swarm", async (t) => {
   await explanation.getByText("has to reach 200 nodes").waitFor();
   await shows("nodes", "200");
   await slider("Nodes").fill("12");
-  await page.locator(".page.swarm").first().waitFor();
+  await page.locator(".swarm-stage").first().waitFor();
   await explanation.getByText(/has to reach 10\s000 nodes/).waitFor();
   assert.deepEqual(user.pageErrors, []);
 });
@@ -156,22 +162,24 @@ slowTest("a swarm has the sliders of the graph in their places, Tell, and rounds
   await user.button("Tell").waitFor();
   await page.locator("[data-control=nodes] input").fill("3");
   await user.node("n30").waitFor();
-  await user.press("All settings");
+  const search = page.getByRole("searchbox", { name: "Find a setting" });
+  await search.fill("never lose interest");
   await page.getByRole("switch", { name: "never lose interest" }).click();
-  await user.press("Back from Settings");
-  await page.locator(".playground .caution").waitFor();
+  await search.clear();
+  await page.locator(".playground-controls .caution").waitFor();
   assert.deepEqual(await page.locator("[data-control=nodes] input").boundingBox(), before[0]);
   assert.deepEqual(user.pageErrors, []);
 });
 
-test("Play ends going step by step, but a proposal does not", async (t) => {
+test("Play ends delivering by hand, but a proposal does not", async (t) => {
   const { user, page } = await open(t, "paxos");
-  await user.press("Step by step");
+  await user.openTab("Events");
+  await user.press("Deliver by hand");
   await user.press(/blue/);
   const inboxes = page.getByRole("region", { name: "Inboxes" });
   await inboxes.getByRole("button", { name: /^Deliver Prepare/ }).nth(2).waitFor();
   await user.press(/^Propose blue/);
-  await page.locator(".stage-answer").getByText("already has a value to propose").waitFor();
+  await page.locator(".action-answer").getByText("already has a value to propose").waitFor();
   await user.press("Play");
   await inboxes.waitFor({ state: "hidden" });
   await user.waitUntilAfter(0.31);

@@ -2,6 +2,7 @@
 //! A panel sends actions, and never knows a dialog or the page that it is on.
 
 pub(crate) mod run_data;
+pub(crate) mod data_centres;
 pub(crate) mod events;
 pub(crate) mod inspector;
 mod bandwidth_fields;

@@ -5,17 +5,18 @@ use super::bandwidth_fields;
 use super::change::making;
 use super::setting_field::SettingField;
 use super::settings_filter::{self, matches};
+use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::{Selection, UserAction};
 use crate::base::words;
 use crate::browser::chunk::chunk;
 use crate::browser::mount_page;
 use crate::state::lab_handle::LabHandle;
 use crate::widgets::icons::{Icon, icon};
-use faultline_explain::playground;
+use faultline_explain::playground::{self, ControlRow};
 use faultline_explain::settings::{
-    Setting, SettingRow, SettingScope, intervention_settings, knob_settings, network_parts,
-    network_settings, other_settings, setting_choice, with_real_value, without_intervention,
-    without_part,
+    Setting, SettingRow, SettingScope, SettingUnit, intervention_settings, knob_settings,
+    network_parts, network_settings, other_settings, setting_choice, with_real_value,
+    without_intervention, without_part,
 };
 use faultline_kernel::NodeId;
 use faultline_scenario::Error;
@@ -32,15 +33,19 @@ pub(crate) struct SettingsProps {
     /// How many interventions the run has.
     pub(crate) interventions: usize,
     pub(crate) selection: Option<Selection>,
+    /// Whether the playground's controls are above it.
+    pub(crate) has_sliders: bool,
     pub(crate) may_ask: bool,
     /// The words of a setting that the reader has looked for elsewhere.
     pub(crate) wanted: Option<String>,
     pub(crate) send: Callback<UserAction>,
 }
 
-/// The function that draws the panel.
+/// The functions that draw the panel.
 pub(crate) struct SettingsChunk {
     pub(crate) view: fn(SettingsProps) -> Html,
+    /// The choice of data centres, for a run without a playground.
+    pub(crate) centres: fn(&LabHandle, &Callback<UserAction>) -> Html,
 }
 
 static SETTINGS: SettingsChunk = SettingsChunk {
@@ -48,6 +53,7 @@ static SETTINGS: SettingsChunk = SettingsChunk {
         add_styles_and_texts();
         html! { <Settings ..props /> }
     },
+    centres: super::data_centres::view,
 };
 
 /// Adds what forms for settings need. Whatever shows one calls this before.
@@ -66,12 +72,18 @@ chunk!(settings, crate::panel::settings::SETTINGS, crate::panel::settings::Setti
 struct Settings {
     /// Only the settings that have all of these words are listed.
     filter: String,
+    filter_field: NodeRef,
+    /// Whether the reader has changed a value before there were sliders, as in a story. The change
+    /// brings them, and must not take away the field that is being used.
+    keeps_fields: bool,
     /// The setting whose value was refused (none for the removal of a part), and why.
     refused: Option<(Option<Setting>, String)>,
 }
 
 enum Msg {
     Filter(String),
+    /// Searches for a group, which then also has the fields of its sliders.
+    FindGroup(String),
     Change(SettingRow, u64),
     /// Plays the run without an intervention.
     Remove(SettingRow, usize),
@@ -84,7 +96,8 @@ impl Component for Settings {
     type Properties = SettingsProps;
 
     fn create(ctx: &Context<Self>) -> Self {
-        Self { filter: ctx.props().wanted.clone().unwrap_or_default(), refused: None }
+        let filter = ctx.props().wanted.clone().unwrap_or_default();
+        Self { filter, filter_field: NodeRef::default(), keeps_fields: false, refused: None }
     }
 
     fn changed(&mut self, ctx: &Context<Self>, old: &SettingsProps) -> bool {
@@ -99,6 +112,10 @@ impl Component for Settings {
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
             Msg::Filter(text) => self.filter = text,
+            Msg::FindGroup(title) => {
+                self.filter = title;
+                focus(self.filter_field.cast());
+            }
             Msg::Change(row, value) => {
                 let change = making::replay_with(&ctx.props().lab, &row, value, false);
                 self.play_changed(ctx, Some(row.setting), change);
@@ -138,10 +155,14 @@ impl Component for Settings {
         let is_selected =
             |it: &(SettingScope, String)| selected.as_ref().is_some_and(|one| one.1 == it.1);
         let (selected_own, own): (Vec<_>, Vec<_>) = own.into_iter().partition(is_selected);
-        let group = |id, rows| self.view_group(ctx, &words::plain(id), rows);
+        let above = self.controls_in_sight(props);
+        let group = |id, rows| self.view_group(ctx, &words::plain(id), rows, &above);
+        let has_centres = matches(&self.filter, &words::plain("page-settings-centres"));
+        let typed = ctx.link().callback(Msg::Filter);
         html! {
-            <section class="panel settings">
-                { settings_filter::field(&self.filter, ctx.link().callback(Msg::Filter)) }
+            <section class="panel settings" data-filtered={self.is_filtered().to_string()}
+                data-centres={has_centres.to_string()}>
+                { settings_filter::field(&self.filter, &self.filter_field, typed) }
                 <>
                     { for selected.map(|part| self.view_part(ctx, part, !selected_own.is_empty())) }
                 </>
@@ -149,11 +170,6 @@ impl Component for Settings {
                 { group("page-settings-network", network) }
                 if let Some((None, reason)) = &self.refused {
                     <p class="refused" role="alert">{ reason }</p>
-                }
-                if matches(&self.filter, &words::plain("page-settings-centres")) {
-                    <p class="secondary-text centres-hint">
-                        { words::plain("page-settings-centres") }
-                    </p>
                 }
                 <>{ for own.into_iter().map(|part| self.view_part(ctx, part, true)) }</>
                 { group("page-settings-others", others) }
@@ -166,6 +182,20 @@ impl Component for Settings {
 }
 
 impl Settings {
+    fn is_filtered(&self) -> bool {
+        !self.filter.trim().is_empty()
+    }
+
+    /// The playground's controls, whose settings the groups leave out. A search hides the controls,
+    /// and finds every setting.
+    fn controls_in_sight(&self, props: &SettingsProps) -> Vec<ControlRow> {
+        if props.has_sliders && !self.keeps_fields && !self.is_filtered() {
+            props.lab.read(playground::controls_of)
+        } else {
+            Vec::new()
+        }
+    }
+
     /// Plays the run with another value, or says beside the setting why that is impossible.
     fn play_changed(
         &mut self,
@@ -176,6 +206,7 @@ impl Settings {
         match changed {
             Ok(action) => {
                 self.refused = None;
+                self.keeps_fields |= !ctx.props().has_sliders;
                 ctx.props().send.emit(action);
             }
             Err(reason) => self.refused = Some((setting, reason.to_string())),
@@ -195,7 +226,7 @@ impl Settings {
         let onclick = ctx.link().callback(move |_: MouseEvent| Msg::RemovePart(part));
         html! {
             <>
-                { self.view_group(ctx, &title, rows) }
+                { self.view_group(ctx, &title, rows, &[]) }
                 <button type="button" class="text-button" hidden={!is_set} {onclick}>
                     { words::plain("page-settings-as-all") }
                 </button>
@@ -203,7 +234,13 @@ impl Settings {
         }
     }
 
-    fn view_group(&self, ctx: &Context<Self>, title: &str, rows: Vec<SettingRow>) -> Html {
+    fn view_group(
+        &self,
+        ctx: &Context<Self>,
+        title: &str,
+        rows: Vec<SettingRow>,
+        above: &[ControlRow],
+    ) -> Html {
         let is_listed = |text: &str| matches(&self.filter, &[title, text].join(" "));
         let bandwidth = match rows.first().map(|row| row.setting) {
             Some(Setting::Network(part, _))
@@ -215,17 +252,27 @@ impl Settings {
         };
         let words_of =
             |row: &SettingRow| ctx.props().lab.read(|it| settings_filter::words(it, row));
-        let rows: Vec<_> =
-            rows.into_iter().enumerate().filter(|(_, row)| is_listed(&words_of(row))).collect();
-        if rows.is_empty() && bandwidth.is_none() {
+        let control_of = |row: &SettingRow| above.iter().find(|it| it.row.setting == row.setting);
+        let is_slider = |it: &ControlRow| it.choice.is_none() && it.row.unit != SettingUnit::Switch;
+        let has_slider = rows.iter().filter_map(control_of).any(is_slider);
+        let mut rows = Vec::from_iter(rows.into_iter().enumerate());
+        rows.retain(|(_, row)| control_of(row).is_none() && is_listed(&words_of(row)));
+        if rows.is_empty() && bandwidth.is_none() && !has_slider {
             return Html::default();
         }
+        let group = title.to_owned();
+        let onclick = ctx.link().callback(move |_: MouseEvent| Msg::FindGroup(group.clone()));
         html! {
             <details class="settings-group" aria-label={title.to_owned()}
-                open={!self.filter.is_empty()}>
+                open={self.is_filtered()}>
                 <summary>{ title }{ icon(Icon::Chevron) }</summary>
                 <>{ for rows.into_iter().map(|(key, row)| self.view_row(ctx, key, row)) }</>
                 { bandwidth.unwrap_or_default() }
+                if has_slider {
+                    <button type="button" class="text-button type-values" {onclick}>
+                        { words::plain("page-settings-type") }
+                    </button>
+                }
             </details>
         }
     }

@@ -7,14 +7,14 @@ use faultline_explain::settings::{Setting, SettingRow};
 use faultline_session::Session;
 use yew::prelude::*;
 
-pub(super) fn field(text: &str, typed: Callback<String>) -> Html {
+pub(super) fn field(text: &str, node: &NodeRef, typed: Callback<String>) -> Html {
     let oninput = Callback::from(move |event: InputEvent| {
         typed.emit(input_of(&event).map(|input| input.value()).unwrap_or_default());
     });
     let label = plain("page-settings-filter");
     html! {
         <input type="search" class="settings-filter" maxlength="100" value={text.to_owned()}
-            placeholder={label.clone()} aria-label={label} {oninput} />
+            placeholder={label.clone()} aria-label={label} ref={node} {oninput} />
     }
 }
 

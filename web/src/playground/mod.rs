@@ -63,7 +63,7 @@ pub(crate) struct PlaygroundChunk {
     /// What the guide says.
     pub(crate) guide: fn(&Props<'_>) -> Html,
     pub(crate) journal: fn(&LabHandle, Permissions, &Callback<UserAction>) -> Html,
-    /// The sliders, and the ways to start again.
+    /// The sliders, the data centres, and the ways to start again.
     pub(crate) setup: fn(&Props<'_>) -> Html,
     /// The protocol's buttons, for the toolbar of the stage.
     pub(crate) buttons: fn(&LabHandle, &Callback<UserAction>) -> Html,

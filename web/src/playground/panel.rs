@@ -11,7 +11,7 @@ use crate::actions::user_actions::UserAction;
 use crate::base::words;
 use crate::browser::mount_page;
 use crate::chrome::Permissions;
-use crate::panel::settings;
+use crate::panel::{data_centres, settings};
 use crate::state::lab_handle::LabHandle;
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::shared_widgets::drop_down;
@@ -74,6 +74,7 @@ pub(super) fn view_setup(props: &Props<'_>) -> Html {
         if let Some((_, setup)) = following::shown(lab) {
             <Controls lab={lab.clone()} {setup} send={send.clone()} />
         }
+        { data_centres::view(lab, send) }
         if !lab.has_story() {
             { view_start_again(props) }
         }

@@ -5,6 +5,7 @@ use super::view::role_classes;
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
 use crate::panel::setting_field::SettingField;
+use crate::widgets::icons::{Icon, icon};
 use faultline_analysis::swarm::RoleCount;
 use faultline_explain::settings::SettingRow;
 use faultline_scenario::base::typography::group_digits;
@@ -39,18 +40,25 @@ impl SwarmRun {
     }
 
     /// A field for each setting. A change plays the swarm from its beginning.
-    pub(super) fn view_settings(&self, send: &Callback<UserAction>) -> Html {
+    pub(super) fn view_settings(&self, is_folded: bool, send: &Callback<UserAction>) -> Html {
         let change = self.change_setting.get_or_init(|| {
             self.callback(send, |run, (row, value)| vec![run.change_setting(&row, value)])
         });
         let field = |row: SettingRow| {
             let refused = self.refused.as_ref().filter(|(setting, _)| *setting == row.setting);
             let refused = refused.map(|(_, reason)| reason.clone()).unwrap_or_default();
-            html! { <SettingField {row} {refused} change={change.clone()} /> }
+            let title = row.name.clone();
+            html! { <SettingField {row} {title} {refused} change={change.clone()} /> }
         };
+        let fields: Html = self.swarm.settings().into_iter().map(field).collect();
         html! {
             <section class="panel settings">
-                <>{ for self.swarm.settings().into_iter().map(field) }</>
+                <details class="settings-group" open={!is_folded}>
+                    <summary>
+                        { words::plain("page-settings-exact") }{ icon(Icon::Chevron) }
+                    </summary>
+                    { fields }
+                </details>
             </section>
         }
     }

@@ -216,7 +216,7 @@ impl Swarm for SwarmRun {
             </> },
             Tab::Setup => html! { <>
                 { is_playground.then(|| self.view_sliders(props)) }
-                { tabs.has_all_settings.then(|| self.view_settings(send)) }
+                { tabs.has_all_settings.then(|| self.view_settings(is_playground, send)) }
             </> },
             Tab::Guarantees => html! { <>
                 <p class="secondary-text">{ words::plain("page-swarm-counts-only") }</p>

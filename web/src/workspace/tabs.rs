@@ -116,12 +116,14 @@ impl Workspace {
                 epoch: self.view_version.epoch,
                 interventions: lab.read(faultline_explain::settings::intervention_count),
                 selection: self.selection(),
+                has_sliders: sliders.is_some(),
                 may_ask: chrome.may.ask,
                 wanted: self.visit().attention.wanted_setting.clone(),
                 send: self.send.clone(),
             })),
             false => None,
         };
-        Some(html! { <>{ sliders }{ all }</> })
+        let first = sliders.or_else(|| Some((settings::loaded()?.centres)(lab, &self.send)));
+        Some(html! { <>{ first }{ all }</> })
     }
 }

@@ -2,7 +2,9 @@
 
 use super::check_each;
 use crate::library::pictures::{STAGES, go_to, pointing, shape_flaws, text_flaws};
-use faultline_explain::data_centres::{list, move_node, remove_all, set_distances};
+use faultline_explain::data_centres::{
+    list, move_node, presets, remove_all, set_distances, sizes, spread,
+};
 use faultline_explain::link_form::{self, latency_text, read_latency, read_loss};
 use faultline_explain::playground::{self, ControlChange, keeping_settings};
 use faultline_explain::settings;
@@ -103,6 +105,24 @@ fn each_action_is_one_line_of_the_journal_and_one_undo() {
         session.apply(Command::Undo).expect("it can be undone");
         while session.work(100_000) {}
     }
+}
+
+#[test]
+fn a_preset_keeps_the_distance_travels_in_the_link_and_is_one_undo() {
+    let mut session = raft_with_distant([0, 1]);
+    assert_eq!(presets(&session), [vec![5], vec![3, 2], vec![2, 2, 1]]);
+    for (preset, far) in [(vec![2, 2, 1], "80"), (vec![5], "10–15"), (vec![3, 2], "40")] {
+        act(&mut session, |it| spread(it, preset.len()));
+        wait(&mut session, 10);
+        let mut copy = open(link::decode(&saved::fragment(session.timeline())).expect("a link"));
+        go_to(&mut copy, session.timeline().moment().time);
+        for run in [&session, &copy] {
+            assert_eq!((&*sizes(run), &*latency(run, 0, 4)), (&*preset, far));
+        }
+    }
+    session.apply(Command::Undo).expect("it can be undone");
+    while session.work(100_000) {}
+    assert_eq!(sizes(&session), [5]);
 }
 
 #[test]

@@ -15,10 +15,51 @@ use faultline_picture::Site as DataCentre;
 /// The distance between the first two data centres, until the reader changes it.
 const FIRST_DISTANCE: SpanRange = SpanRange { min: Span::millis(40), max: Span::millis(40) };
 
+/// A preset has at most so many data centres.
+const PRESET_CENTRES_MAX: usize = 3;
+
 /// The data centres, without absent nodes. There are none, or at least two.
 #[must_use]
 pub fn list(session: &Session) -> Vec<DataCentre> {
     session.timeline().branch_run().play.shown_sites()
+}
+
+/// How many nodes each data centre has, the largest first. Without any, all nodes count as one.
+#[must_use]
+pub fn sizes(session: &Session) -> Vec<usize> {
+    let mut sizes = Vec::from_iter(list(session).iter().map(|centre| centre.nodes.len()));
+    if sizes.is_empty() {
+        sizes.push(present_nodes(session).len());
+    }
+    sizes.sort_unstable();
+    sizes.reverse();
+    sizes
+}
+
+/// The [`sizes`] after a [`spread`] over one, two and three data centres, as far as there are nodes
+/// for them.
+#[must_use]
+pub fn presets(session: &Session) -> Vec<Vec<usize>> {
+    let nodes = present_nodes(session).len();
+    (1..=nodes.min(PRESET_CENTRES_MAX)).map(|count| even_sizes(nodes, count).collect()).collect()
+}
+
+/// The inputs that spread the nodes evenly, in their order, over so many data centres. Those that
+/// exist keep their distances.
+#[must_use]
+pub fn spread(session: &Session, count: usize) -> Vec<Input> {
+    let (mut nodes, mut before) = (present_nodes(session).into_iter(), list(session).into_iter());
+    let sizes = even_sizes(nodes.len(), count);
+    let centre = |(number, size)| DataCentre {
+        number,
+        nodes: nodes.by_ref().take(size).collect(),
+        distances: before.next().map(|centre| centre.distances).unwrap_or_default(),
+    };
+    replace(session, (1..).zip(sizes).map(centre).collect())
+}
+
+fn even_sizes(nodes: usize, count: usize) -> impl Iterator<Item = usize> {
+    (0..count).map(move |index| nodes / count + usize::from(index < nodes % count))
 }
 
 /// The inputs that move a node to the data centre with this number, or with `None` to a new one.
@@ -27,8 +68,7 @@ pub fn list(session: &Session) -> Vec<DataCentre> {
 pub fn move_node(session: &Session, node: NodeId, target: Option<usize>) -> Vec<Input> {
     let mut centres = list(session);
     if centres.is_empty() {
-        let absent = session.timeline().absent_nodes();
-        let nodes = members(session).filter(|node| !absent.contains(node)).collect();
+        let nodes = present_nodes(session);
         centres.push(DataCentre { number: 1, nodes, distances: Vec::new() });
     }
     let own = centres.iter().find(|centre| centre.nodes.contains(&node));
@@ -65,8 +105,12 @@ pub fn remove_all(session: &Session) -> Vec<Input> {
     replace(session, Vec::new())
 }
 
-fn members(session: &Session) -> impl Iterator<Item = NodeId> {
-    (0..).map(NodeId).take(session.timeline().nodes())
+/// The nodes that can be in a data centre: all but the spare ones.
+#[must_use]
+pub fn present_nodes(session: &Session) -> Vec<NodeId> {
+    let absent = session.timeline().absent_nodes();
+    let nodes = (0..).map(NodeId).take(session.timeline().nodes());
+    nodes.filter(|node| !absent.contains(node)).collect()
 }
 
 /// The inputs after which there are these data centres. Spare nodes wait in the first one, and a
