@@ -2,9 +2,10 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { atNight, axeViolations, servePage, slowTest } from "./harness.mjs";
+import { atNight, axeViolations, openMonitoredPage, servePage, slowTest } from "./harness.mjs";
 import { PageUser } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
+import { turnUntil } from "./tour-scripts.mjs";
 
 /** @typedef {import("playwright-core").Locator} Locator */
 
@@ -61,6 +62,37 @@ for (const [width, height] of [[1280, 800], ...atNight([700, 480], [390, 844], [
   });
 }
 
+for (const [width, height] of [[390, 664], ...atNight([1366, 650], [320, 568])]) {
+  test(`More scrolls inside a node's card, whose actions stay: ${width} pixels`, async (t) => {
+    const user = await open(t, { viewport: { width, height } });
+    const { page } = user;
+    const more = page.locator(".actions-row").getByRole("button", { name: "More" });
+    for (const node of ["n1", "n3"]) {
+      await page.keyboard.press("Escape");
+      await user.node(node).click();
+      await page.locator(".card-verdict").waitFor();
+      await user.waitUntilStill();
+      const before = await boxOf(more);
+      await more.click();
+      await page.locator(".card-state").getByText("current term").waitFor();
+      const [card, list] = await Promise.all([".actions", ".actions-more"]
+        .map((part) => boxOf(page.locator(part))));
+      assert.ok(card.top >= 0 && card.top < list.top && list.bottom < card.bottom);
+      assert.ok(Math.abs((await boxOf(more)).top - before.top) <= 2, "More is under the pointer");
+      const own = await boxOf(user.node(node));
+      const isClear = own.bottom <= card.top || card.bottom <= own.top || own.right <= card.left
+        || card.right <= own.left;
+      assert.ok(isClear || height < 600, `the card covers ${node}`);
+    }
+    await page.locator(".request-form summary").click();
+    await page.waitForFunction(() => document.querySelector(".actions-more")?.scrollTop);
+    assert.deepEqual(await axeViolations(page), []);
+    await page.locator(".request-form button").click();
+    await page.locator(".actions").waitFor({ state: "detached" });
+    assert.deepEqual(user.pageErrors, []);
+  });
+}
+
 test("a past message has a card in every sequence diagram", async (t) => {
   const user = await open(t);
   const { page } = user;
@@ -68,6 +100,7 @@ test("a past message has a card in every sequence diagram", async (t) => {
   const check = async (diagram) => {
     const label = page.locator(diagram).getByText(/^Vote for me/);
     await label.first().waitFor();
+    if (diagram === ".why-diagram") await label.first().scrollIntoViewIfNeeded();
     assert.match(await verdictOf(user, label), /^n\d voted/);
   };
   await user.press(/wins the election/);
@@ -77,9 +110,23 @@ test("a past message has a card in every sequence diagram", async (t) => {
   await user.find("Space-time diagram");
   await user.press("Show more time");
   await check(".space-time .surface");
-  await user.chooseView("Sequence diagram");
+  await user.chooseView("Sequence");
   await check(".picture");
   assert.deepEqual(user.pageErrors, []);
+});
+
+slowTest("in a tour, a message's card says what it carries", async (t) => {
+  const site = await servePage(t);
+  const profile = { reducedMotion: "reduce" };
+  const { page, pageErrors } = await openMonitoredPage(t, browser, [site], profile);
+  const user = new PageUser(page, page, pageErrors);
+  await page.goto(`${site}#tour=raft&chapter=2`);
+  const message = ".picture .message";
+  await turnUntil(page, message);
+  await user.waitUntilStill();
+  const { x, y, width, height } = await boxOf(page.locator(message).last());
+  await page.mouse.click(x + width / 2, y + height / 2);
+  assert.match(await page.locator(".card-fields").innerText(), /^term\s+\d/);
 });
 
 slowTest("keys reach the messages to a node, also past ones", async (t) => {

@@ -21,7 +21,7 @@ pub(crate) fn Inspector(props: &Props) -> Html {
     let content = props.lab.read(|session| match props.selection {
         Some(Selection::Node(node)) => node_content(props, session, node),
         Some(Selection::Message(name)) => describe::message_panel(session.timeline(), &name)
-            .map(|panel| (panel.title, fields(&panel.fields), html! {})),
+            .map(|panel| (panel.title, message_fields(&panel.fields), html! {})),
         _ => None,
     });
     let Some((title, fields, more)) = content else { return Html::default() };
@@ -129,6 +129,16 @@ fn fields(rows: &[FieldRow]) -> Html {
             { part(StoredIn::Disk, "page-on-disk") }
             { part(StoredIn::Memory, "page-in-memory") }
         </table>
+    }
+}
+
+/// The card has a summary of them, so they are folded.
+fn message_fields(rows: &[FieldRow]) -> Html {
+    html! {
+        <details hidden={rows.is_empty()}>
+            <summary>{ words::plain("page-card-all-fields") }</summary>
+            <table class="field-table"><tbody>{ for rows.iter().map(field) }</tbody></table>
+        </details>
     }
 }
 

@@ -8,7 +8,7 @@ use faultline_explain::{RequestForm as Form, request_form};
 use faultline_kernel::NodeId;
 use faultline_session::Command;
 use wasm_bindgen::JsCast;
-use web_sys::{HtmlInputElement, HtmlSelectElement};
+use web_sys::{HtmlElement, HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 /// What the form is given. It is not redrawn while the run plays.
@@ -66,7 +66,7 @@ impl Component for RequestForm {
         });
         let summary = words::say("page-request", &[("node", names.of(*node).into())]);
         html! {
-            <details class="request-form">
+            <details class="request-form" ontoggle={bring_in_sight}>
                 <summary>{ summary }</summary>
                 { self.view_kinds(ctx) }
                 <>{ for form.fields.iter().enumerate().map(|(place, field)| {
@@ -88,6 +88,14 @@ impl Component for RequestForm {
                 </button>
             </details>
         }
+    }
+}
+
+/// The form may unfold below the edge of its card, so the card scrolls to it.
+fn bring_in_sight(event: Event) {
+    let form = event.target_unchecked_into::<HtmlElement>();
+    if let Some(list) = form.offset_parent().filter(|_| form.has_attribute("open")) {
+        list.set_scroll_top(form.offset_top());
     }
 }
 

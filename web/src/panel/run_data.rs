@@ -43,7 +43,7 @@ fn guarantees(props: &Props) -> Html {
 
 fn state(props: &Props) -> Html {
     add_styles();
-    html! { <><Inspector ..props.clone() />{ request_form(props) }</> }
+    html! { <>{ request_form(props) }<Inspector ..props.clone() /></> }
 }
 
 /// The form for a request to the selected node.

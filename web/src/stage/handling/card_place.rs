@@ -8,12 +8,14 @@ use crate::diagram::geometry::{Point, Rect};
 use crate::diagram::hit_test::{bounds, extent, shapes_of, way};
 use crate::diagram::painter::Painter;
 use crate::diagram::pointer_place::element_place;
-use crate::diagram::svg_element::{fill_in, set};
+use crate::diagram::svg_element::{fill_in, set, toggle};
 use faultline_picture::Subject;
 use web_sys::{Element, HtmlElement};
 
-/// The list of *More* may cover the subject rather than be lower than this, in pixels.
-const LIST_HEIGHT_MIN: f32 = 200.0;
+/// With *More*, a card may cover its subject rather than be lower than this, in pixels.
+const EXPANDED_HEIGHT_MIN: f32 = 280.0;
+/// A longer list scrolls, so that most of the picture stays in sight.
+const EXPANDED_HEIGHT_MAX: f32 = 440.0;
 
 /// Moves the card, if possible to where an `earlier` one was. Returns its place and its subject's.
 pub(super) fn put(
@@ -41,28 +43,31 @@ pub(super) fn put(
     })?
 }
 
-/// *More* unfolds below the row of actions, or else above it. The card stays where it is.
-pub(super) fn put_list(
+/// Lets the card grow for *More*, while its row of actions stays under the pointer. It grows
+/// upwards, unless it is at the top of the page.
+pub(super) fn expand(
     props: &HandlingProps,
-    list: &HtmlElement,
-    [card, subject]: [Rect; 2],
+    card: &HtmlElement,
+    [place, subject]: [Rect; 2],
 ) -> Option<()> {
-    let scene = props.scene()?;
-    let page = element_place(&props.slots.card.cast()?, &scene);
-    let row = element_place(&list.previous_element_sibling()?, &scene);
-    let size = Point::new(list.offset_width() as f32, list.scroll_height() as f32 + 2.0);
-    let (area, clear) = (page.grown(-MARGIN), subject.grown(2.0 * MARGIN));
-    let (above, below) = (row.top - area.top, area.bottom - card.bottom - MARGIN);
-    let goes_up = below < size.y && above > below;
-    let mut height = size.y.min(if goes_up { above } else { below });
-    if is_sheet(card.size(), page) {
-        height = height.min(row.gap_to(clear).max(LIST_HEIGHT_MIN));
-    }
-    let top = if goes_up { row.top - height } else { card.bottom + MARGIN };
-    let at = |left| Rect::at(Point::new(left, top), Point::new(size.x, height)).moved_into(area);
-    let places = [card.right - size.x, clear.right, clear.left - size.x].map(at);
-    let place = places.into_iter().find(|it| it.gap_to(subject) > 0.0).unwrap_or(places[0]);
-    set_place(list, place.left - card.left, place.top - card.top, height);
+    let page = element_place(&props.slots.card.cast()?, &props.scene()?);
+    let (above, below) = (place.bottom - page.top - MARGIN, page.bottom - place.top - MARGIN);
+    let grows_up = above >= EXPANDED_HEIGHT_MIN.min(below);
+    let is_in_line = subject.left < place.right && place.left < subject.right;
+    let clear = if is_in_line && subject.bottom <= place.top {
+        place.bottom - subject.bottom - 2.0 * MARGIN
+    } else {
+        above
+    };
+    let (edge, offset, height) = if grows_up {
+        let height = clear.clamp(EXPANDED_HEIGHT_MIN, EXPANDED_HEIGHT_MAX).min(above);
+        ("top:auto;bottom", page.bottom - place.bottom, height)
+    } else {
+        ("top", place.top - page.top, below.min(place.size().y + EXPANDED_HEIGHT_MIN))
+    };
+    toggle(card, "grows-up", grows_up);
+    let numbers = [offset, place.left - page.left, height.max(place.size().y)];
+    card.style().set_css_text(&fill_in(&[edge, ":#px;left:#px;max-height:#px"].concat(), &numbers));
     Some(())
 }
 

@@ -20,14 +20,13 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 /// The buttons that the arrow keys reach.
-const ITEMS: &str = "button:not(.icon-button)";
+const ITEMS: &str = "button:not(.icon-button, :disabled, details:not([open]) *)";
 const MORE_ICON: &str = "M3 8.5h1v1H3zM8.5 8.5h1v1h-1zM14 8.5h1v1h-1z";
 
 /// The state of the menu. The page knows whose menu is open.
 #[derive(Default)]
 pub(super) struct Menu {
     frame: NodeRef,
-    list: NodeRef,
     pub(super) facts: ShownFacts,
     pub(super) is_expanded: bool,
     /// Where it is, and where its subject was when it opened.
@@ -68,10 +67,12 @@ impl Menu {
             let onclick = ctx.link().callback(move |_| Msg::Choose(choice.clone()));
             html! { <button type="button" {onclick}>{ sign.map(icon) }{ label }</button> }
         };
+        // The styles put a node's *More* in the place of its facts, which its state repeats.
+        let more_of = if matches!(subject, Selection::Node(_)) { "node" } else { "other" };
         html! {
             <div class="actions" role="group" aria-label={title.clone()} ref={self.frame.clone()}
                 aria-describedby="card-facts" aria-busy={self.facts.is_loading().to_string()}
-                key={self.closed_count}>
+                key={self.closed_count} data-more={self.is_expanded.then_some(more_of)}>
                 <div class="card-body">
                     <p class="actions-title">{ title }</p>
                     <div id="card-facts">
@@ -90,7 +91,7 @@ impl Menu {
                     }
                 </div>
                 if self.is_expanded {
-                    <div class="actions-more" ref={self.list.clone()}>
+                    <div class="actions-more">
                         <div class="more-actions">
                             { for more.into_iter().map(|item| button(Item { icon: None, ..item })) }
                         </div>
@@ -139,10 +140,14 @@ impl Menu {
     pub(super) fn place(&mut self, props: &HandlingProps, is_drawn: bool) -> Option<()> {
         let (subject, frame) = props.stage.menu.zip(self.frame.cast::<HtmlElement>())?;
         let (viewport, is_new) = (props.viewport(), self.place.is_none());
+        if self.is_expanded {
+            // The reader has begun to use it, so only another viewport moves it.
+            self.settled_in.get_or_insert(viewport);
+        }
         let moves = if is_drawn {
             self.settled_in != Some(viewport)
         } else {
-            is_new || self.size != placement::size_of(&frame)
+            is_new || !self.is_expanded && self.size != placement::size_of(&frame)
         };
         if moves {
             let earlier = self.earlier.iter().find(|it| it.0 == subject).map(|it| it.1);
@@ -153,8 +158,10 @@ impl Menu {
         if is_new && self.follows_keys {
             self.focus_first();
         }
-        if moves || !is_drawn {
-            card_place::put_list(props, &self.list.cast()?, self.place?);
+        if self.is_expanded && (moves || !is_drawn) {
+            card_place::expand(props, &frame, self.place?);
+            // When *More* closes, the card is placed anew.
+            self.size = Point::default();
         }
         Some(())
     }
@@ -198,7 +205,8 @@ impl Menu {
 
     fn buttons(&self) -> Vec<Element> {
         let list = self.frame.cast::<Element>().and_then(|it| it.query_selector_all(ITEMS).ok());
-        (0..).map_while(|index| Some(list.as_ref()?.item(index)?.unchecked_into())).collect()
+        let all = (0..).map_while(|index| Some(list.as_ref()?.item(index)?.unchecked_into()));
+        all.filter(|button: &Element| button.client_width() > 0).collect()
     }
 
     /// A click outside the picture does its own work first, which may need the menu's subject.

@@ -88,6 +88,8 @@ impl ShownFacts {
         html! { <>
             if !card.fields.is_empty() {
                 <dl class="card-fields">{ for card.fields.iter().map(field) }</dl>
+            } else if matches!(stage.menu, Some(Selection::Message(_) | Selection::Sent(_))) {
+                <p>{ words::plain("page-card-no-fields") }</p>
             }
             { card.verdict.as_ref().map(|verdict| view_verdict(stage, verdict)) }
         </> }
