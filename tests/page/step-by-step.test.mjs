@@ -1,4 +1,4 @@
-// Step by step: the reader delivers and drops messages, and fires timers, in the nodes' inboxes.
+// Deliver by hand: the reader delivers and drops messages, and fires timers, in the inboxes.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -12,12 +12,8 @@ const RAFT = "p=raft&scene=first-leader&t=1000";
 const open = async (t, options) =>
   PageUser.open(t, browser, await servePage(t), { fragment: RAFT, story: true, ...options });
 
-/** A story shows the tool only with its details, but *Find* always has it. */
-async function beginInStory(user) {
-  await user.press("Find");
-  await user.page.getByRole("dialog").getByRole("combobox").fill("step hold back");
-  await user.page.keyboard.press("Enter");
-}
+/** A phone folds the tools of a story away, but *Find* always has this one. */
+const beginInStory = (user) => user.find("Deliver by hand: hold back all messages and timers");
 
 /** The buttons with this name in a node's inbox that are not done yet. */
 const waiting = (user, node, name) =>
@@ -44,7 +40,7 @@ for (const [width, height] of [[1280, 800], ...atNight([390, 844], [320, 568])])
     assert.deepEqual(await user.nodesInRole("leader"), ["n3"]);
     if (width === 1280) assert.deepEqual(await axeViolations(user.page), []);
     const seconds = await user.seconds();
-    await user.press("Step by step");
+    await user.press("Deliver by hand");
     await user.page.locator(".inboxes").waitFor({ state: "detached" });
     await user.waitUntilAfter(seconds);
     assert.deepEqual(user.pageErrors, []);
@@ -73,7 +69,7 @@ test("the card of a waiting message delivers it, and one button delivers all", a
 slowTest("of 200 nodes, the busy ones and the selected one have a column", async (t) => {
   const user = await open(t, { fragment: "p=rumour&scene=sandbox&n=200&t=1000" });
   await user.actOnNode("n7", "Request");
-  await user.press("Step by step");
+  await user.press("Deliver by hand");
   await waiting(user, "n7", /^Fire the timer/).click();
   await user.page.locator(".inbox-deliver").first().waitFor();
   await user.node("n150").press("Enter");
@@ -95,7 +91,7 @@ slowTest("the messages of a scenario with the input hold are handled and release
   await user.page.getByText("Timers keep running.").waitFor();
   await waiting(user, "n2", /^Deliver .* from n1/).click();
   await user.seekUntil(() => waiting(user, "n1", /^Deliver .* from n2/).count(), "l");
-  await user.press("Step by step");
+  await user.press("Deliver by hand");
   await user.page.locator(".inboxes").waitFor({ state: "detached" });
   await user.leader();
   assert.deepEqual(user.pageErrors, []);
@@ -104,7 +100,7 @@ slowTest("the messages of a scenario with the input hold are handled and release
 test("a reload right after a move keeps it", async (t) => {
   const prepare = holdTimers(ADDRESS_MS);
   const user = await open(t, { fragment: "p=paxos&scene=sandbox", prepare });
-  await user.press("Step by step");
+  await user.press("Deliver by hand");
   await user.press(/^Propose blue/);
   const prepares = user.page.getByRole("button", { name: /^Deliver Prepare/, disabled: false });
   await prepares.first().waitFor();
@@ -118,7 +114,7 @@ test("a reload right after a move keeps it", async (t) => {
 test("the picture stays large enough when the page is magnified to 200 %", async (t) => {
   const viewport = { width: 640, height: 400 };
   const user = await open(t, { fragment: "p=paxos&scene=sandbox", viewport });
-  await user.press("Step by step");
+  await user.press("Deliver by hand");
   await user.press(/^Propose blue/);
   await waiting(user, "Acceptor 1", /^Deliver/).click();
   const { height } = await user.page.locator(".scene").boundingBox();

@@ -108,7 +108,7 @@ pub(crate) fn Timeline(props: &Props) -> Html {
         )
     });
     let marks = lanes.first().map(|lane| few_marks(&lane.marks, horizon)).unwrap_or_default();
-    // A story shows its steps, and under *Details* the milestones.
+    // A story shows its steps, and beside its events the milestones.
     let marked: Vec<Time> = match &steps {
         Some(story) if props.lab.read(captions::are_shown_alone) => story.moments.clone(),
         _ => marks.iter().map(|mark| mark.1).collect(),
