@@ -139,6 +139,14 @@ test("a story plays by itself, asks its question in the caption, and opens in fu
   assert.match(await link.getAttribute("href"), /\/#p=raft&scene=leader-cut-off&t=\d+/);
   assert.deepEqual(pageErrors, []);
   assert.deepEqual(await axeViolations(page), []);
+  // Other captions, or none, leave the stage where it is.
+  const stage = await page.locator(".stage-area").boundingBox();
+  for (const fragment of ["p=raft&scene=first-leader", "p=raft&scene=sandbox"]) {
+    const title = await page.locator("h1").textContent();
+    await page.evaluate((it) => { location.hash = it; }, fragment);
+    await page.waitForFunction((old) => document.querySelector("h1").textContent !== old, title);
+    assert.deepEqual(await page.locator(".stage-area").boundingBox(), stage, fragment);
+  }
 });
 
 slowTest("a figure that opens at a step leaves time to read it", async (t) => {

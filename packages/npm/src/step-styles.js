@@ -16,7 +16,7 @@ export const VIEWER_STYLES = `:host { position: relative }
   .replaced, .captions > :not([aria-current]) { visibility: hidden }
   .stage { position: relative; flex: auto; height: clamp(420px, 60cqw, 480px); min-height: 0 }
   .stage img { position: absolute; width: 100%; height: 100%; object-fit: scale-down }
-  .captions { flex: none; display: grid; align-items: center; min-height: 2.8em; max-height: 14em;
+  .captions { flex: none; display: grid; align-items: start; min-height: 2.8em; max-height: 14em;
     overflow-y: auto; padding: 6px 16px }
   .captions > * { grid-area: 1 / 1 }
   .controls { flex: none; display: flex; align-items: center; gap: 8px; height: var(--control);

@@ -140,7 +140,7 @@ pub(crate) fn Footer(Props { parts, options, sliders, is_presented }: &Props) ->
         <footer class={classes!("figure-footer", parts.telling.is_some().then_some("of-story"))}>
             <h1 class="visually-hidden">{ &parts.title }</h1>
             if let Some(hint) = parts.hint.filter(|_| options.has_tools()) {
-                <p class="click-hint">{ words::for_pointer(&words::plain(hint)) }</p>
+                <p class="click-hint"><span>{ words::for_pointer(&words::plain(hint)) }</span></p>
             }
             <Reader layout={Layout::Figure} telling={parts.telling.clone()}
                 explanation={parts.explanation.clone()} send={parts.send.clone()}
@@ -150,7 +150,7 @@ pub(crate) fn Footer(Props { parts, options, sliders, is_presented }: &Props) ->
                 { view_caption_space(steps) }
             }
             if let Some(failure) = &*failure {
-                <p class="figure-failure" role="alert">{ failure }</p>
+                <p class="figure-failure" role="alert" tabindex="0">{ failure }</p>
             }
         </footer>
     }
@@ -166,7 +166,8 @@ fn open_again(start: Scenario) -> UserAction {
     }
 }
 
-/// An invisible box as high as the longest caption and a question, so that the picture keeps its size.
+/// An invisible box as high as the longest caption and a question. A frame asks its host for that
+/// much space.
 fn view_caption_space(steps: &[Step]) -> Html {
     let text = |step: &Step| words::translated(&step.text).to_owned();
     let asks = steps.iter().any(|step| step.question.is_some() || step.task.is_some());
