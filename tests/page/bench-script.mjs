@@ -74,12 +74,12 @@ async function typeCaption(page, address, ms) {
   await page.locator('.node-button[data-node="n5"]').click();
   await press("Crash", page.locator(".actions"));
   await press("Write this down");
-  await page.locator(".script-caption").getByText(/n5.*crash/).waitFor();
+  await page.locator(".figure-caption").getByText(/n5.*crash/).waitFor();
   await press("Add caption");
   const times = [];
   for (const [index, key] of [...SENTENCE].entries()) {
     const typed = SENTENCE.slice(0, index + 1).trim();
-    await page.evaluate(timeUntilDrawn, [".script-caption", typed, true]);
+    await page.evaluate(timeUntilDrawn, [".figure-caption", typed, true]);
     await page.keyboard.type(key);
     times.push(await page.evaluate(() => globalThis.drawn));
     await page.waitForTimeout(100);

@@ -246,7 +246,7 @@ test("on a dark phone without storage, the address keeps the text", async (t) =>
   await caption.getByText("Nobody leads.").waitFor();
   // The menu comes with the handling of the stage, which is loaded later.
   await page.locator(".view-slot .view-menu").waitFor();
-  for (const part of [".script-field", ".scene", ".script-play", ".view-slot"]) {
+  for (const part of [".script-field", ".scene", ".play", ".view-slot"]) {
     const { x, y, width, height } = await page.locator(part).boundingBox();
     assert.ok(x >= 0 && x + width <= 320 && y + height <= 568 && height >= 34, part);
   }

@@ -77,7 +77,7 @@ test("titles, captions and questions run in the direction of their language", as
   }
   assert.equal(await shown(".story", "is another node"), "ltr");
   await button(page, "Edit script").click();
-  assert.equal(await shown(".script-caption", caption), "rtl");
+  assert.equal(await shown(".figure-caption", caption), "rtl");
   assert.equal(await directionOf(line(caption)), "rtl");
   assert.equal(await directionOf(line("เป็นผู้นำ")), "ltr");
   await page.goto(`${site}?figure=1#${fragmentOf(script)}`);

@@ -30,7 +30,7 @@ async function openTab(user, name) {
 async function shown(user) {
   await user.node("n1").waitFor();
   await user.waitUntilStill();
-  const texts = await user.page.locator(".clock, .script-caption, .story-steps").allTextContents();
+  const texts = await user.page.locator(".clock, .figure-caption, .story-steps").allTextContents();
   return { nodes: await user.nodes(), texts };
 }
 
@@ -60,9 +60,9 @@ const SCREENS = {
     const user = await open(t, PLAYGROUND);
     await user.dropFile(SCRIPT);
     await user.page.locator(".edit-script").click();
-    await user.page.locator(".script-caption").getByText("One.").waitFor();
+    await user.page.locator(".figure-caption").getByText("One.").waitFor();
     await user.page.locator(".script-field").getByText("Two.").click();
-    await user.page.locator(".script-caption").getByText("Two.").waitFor();
+    await user.page.locator(".figure-caption").getByText("Two.").waitFor();
     return user;
   },
   playground: (t) => open(t, PLAYGROUND),

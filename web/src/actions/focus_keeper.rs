@@ -29,7 +29,7 @@ const ATTRIBUTES: [&str; 5] = ["aria-disabled", "class", "disabled", "hidden", "
 const SUCCESSORS: [(&str, &str); 7] = [
     (".story, .figure-caption", OPEN_QUESTION),
     (".tour .exercise > button", ".task-slider input, .node-button[tabindex='0']"),
-    (".story, .to-story", ".story-continue"),
+    (".story, .tour, .to-story", ".story-continue"),
     (".heal-here, [href^='#tour=']", ".tour .story-continue"),
     (".story", ".current .question"),
     (".figure-caption", ".figure-caption"),

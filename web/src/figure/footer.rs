@@ -13,7 +13,7 @@ use crate::diagram::svg_element::set;
 use crate::opening::script_player::failed_check_in;
 use crate::reader::{Layout, Reader};
 use crate::widgets::icons::{Icon, icon};
-use crate::widgets::playback_controls::play_button;
+use crate::widgets::playback_controls::{play_button, step_buttons};
 use faultline_lab::drawing;
 use faultline_scenario::words::in_english;
 use faultline_scenario::{Scenario, Step};
@@ -31,6 +31,8 @@ pub(crate) struct Parts {
     /// What is said about a run that follows no story, in place of a caption.
     pub(crate) explanation: Option<Html>,
     pub(crate) playing: bool,
+    /// The ids of the names of a step back and a step forward.
+    pub(crate) step_names: [&'static str; 2],
     pub(crate) speed: Speed,
     pub(crate) timeline: Html,
     /// The buttons of the protocol.
@@ -73,11 +75,15 @@ pub(crate) fn of_page(parts: Parts, options: &ViewOptions) -> Html {
         <>
             <Footer {parts} options={options.clone()} is_presented={is_full_screen()}
                 sliders={chosen_sliders(&page_url::query())} />
-            if is_full_screen() {
-                <Projector />
-            }
+            { view_projector() }
         </>
     }
+}
+
+/// See [`super::FigureChunk::projector`].
+pub(super) fn view_projector() -> Html {
+    add_styles_and_texts();
+    html! { if is_full_screen() { <Projector /> } }
 }
 
 /// Whatever shows a figure calls this before.
@@ -134,8 +140,11 @@ pub(crate) fn Footer(Props { parts, options, sliders, is_presented }: &Props) ->
             { presenter::view(&parts.speed, &parts.send) }
         }
     </> };
-    let play = play_button(&parts.send, parts.playing);
-    let play = if *is_presented { presenter::with_steps(play, &parts.send) } else { play };
+    let play = if *is_presented {
+        step_buttons(&parts.send, parts.playing, parts.step_names)
+    } else {
+        play_button(&parts.send, parts.playing)
+    };
     html! {
         <footer class={classes!("figure-footer", parts.telling.is_some().then_some("of-story"))}>
             <h1 class="visually-hidden">{ &parts.title }</h1>

@@ -28,15 +28,16 @@ pub(crate) struct Props<'a> {
 pub(crate) struct FigureChunk {
     /// Renders what is below the picture.
     pub(crate) view: fn(&Props<'_>) -> Html,
-    /// Renders only the presenter's controls, and magnifies a page that has its own caption.
+    /// Renders the presenter's controls, for a tour or a script, which fill the footer themselves.
     pub(crate) presenter: fn(&LabHandle, &Callback<UserAction>) -> Html,
+    /// Adds the styles of that footer, and magnifies the page while it fills the screen.
+    pub(crate) projector: fn() -> Html,
 }
 
 static FIGURE: FigureChunk = FigureChunk {
     view: of_run::view,
-    presenter: |lab, send| {
-        html! { <>{ presenter::view(&presenter::Speed::of_run(lab), send) }<projector::Projector /></> }
-    },
+    presenter: |lab, send| presenter::view(&presenter::Speed::of_run(lab), send),
+    projector: footer::view_projector,
 };
 
 chunk!(figure_view, crate::figure::FIGURE, crate::figure::FigureChunk);

@@ -8,6 +8,7 @@ use crate::diagram::painter::Painter;
 use crate::playground;
 use crate::playground::following::{self, Setup};
 use crate::state::lab_handle::LabHandle;
+use crate::widgets::playback_controls::BY_EVENT;
 use crate::widgets::timeline::Timeline;
 use faultline_scenario::Input;
 use faultline_session::captions::ReaderState;
@@ -110,6 +111,7 @@ fn parts(props: &Props<'_>) -> Parts {
         telling,
         explanation,
         playing,
+        step_names: BY_EVENT,
         speed: Speed::of_run(lab),
         timeline: html! {
             <Timeline lab={lab.clone()} {view_version} playback_refs={playback_refs.clone()}

@@ -1,12 +1,10 @@
-//! The controls that a lecturer needs on a projector: single steps, the speed, help and a way out.
+//! The controls that a lecturer needs on a projector: the speed, help and a way out.
 
 use super::footer::add_styles_and_texts;
 use crate::actions::user_actions::{Dialog, UserAction};
 use crate::base::words;
 use crate::state::lab_handle::LabHandle;
-use crate::widgets::icons::Icon;
-use crate::widgets::playback_controls::{next_tempo, round_button, tempo_number};
-use faultline_session::Command;
+use crate::widgets::playback_controls::{next_tempo, tempo_number};
 use yew::prelude::*;
 
 /// The speed of a run or a swarm.
@@ -23,17 +21,6 @@ impl Speed {
         let [is_slowest, is_fastest] = [-1, 1].map(|by| next_tempo(tempo, by) == tempo);
         Self { text: tempo_number(tempo), is_slowest, is_fastest }
     }
-}
-
-/// Puts the buttons for single steps around the one that plays.
-pub(super) fn with_steps(play: Html, send: &Callback<UserAction>) -> Html {
-    let step =
-        |sign, name, command| round_button(send, sign, name, "", Some(UserAction::Do(command)));
-    html! { <>
-        { step(Icon::StepBack, "page-step-back", Command::StepBack) }
-        { play }
-        { step(Icon::StepForward, "page-step-on", Command::StepForward) }
-    </> }
 }
 
 /// The speed, *Help* and *Exit*.

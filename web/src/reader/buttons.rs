@@ -74,9 +74,11 @@ pub(super) fn view(props: &Props, telling: &Telling, just_changed: bool) -> Html
     if !props.layout.is_compact() {
         return html! { <>{ back }{ main }</> };
     }
+    // A chapter has several scripts, so the number of a step would mislead.
+    let position = (!props.layout.is_tour()).then(|| position("page-figure-position", telling));
     html! {
         <div class={classes!("story-turns", returns(telling).then_some("returns"))}>
-            { back }<span>{ position("page-figure-position", telling) }</span>{ main }
+            { back }<span hidden={position.is_none()}>{ position }</span>{ main }
         </div>
     }
 }
@@ -104,10 +106,10 @@ fn can_show(telling: &Telling) -> bool {
 }
 
 fn main_button(props: &Props, telling: &Telling) -> Button {
-    let is_compact = props.layout.is_compact();
+    let is_figure = props.layout == Layout::Figure;
     let go_on = |id| Button::new(id, UserAction::TurnStory(true));
-    let usual = go_on(if is_compact { "page-figure-next" } else { "page-story-continue" });
-    let has_points = props.layout == Layout::Tour && course_place::is_in_item();
+    let usual = go_on(if is_figure { "page-figure-next" } else { "page-story-continue" });
+    let has_points = props.layout.is_tour() && course_place::is_in_item();
     match telling.state {
         _ if is_watching(telling) && !telling.playing => go_on("page-task-run"),
         _ if is_watching(telling) => usual,
@@ -117,8 +119,7 @@ fn main_button(props: &Props, telling: &Telling) -> Button {
         ReaderState::Task if has_points && can_show(telling) => go_on("page-course-show-solution"),
         _ if can_show(telling) => go_on("page-task-show"),
         _ if returns(telling) => {
-            let id =
-                if props.layout == Layout::Tour { "page-tour-return" } else { "page-story-return" };
+            let id = if props.layout.is_tour() { "page-tour-return" } else { "page-story-return" };
             Button::new(id, UserAction::Do(Command::ReturnToStory))
         }
         // A frame that only plays has no other button for it.
@@ -128,7 +129,7 @@ fn main_button(props: &Props, telling: &Telling) -> Button {
         _ if telling.is_at_end => props.onward.clone().unwrap_or(Button { action: None, ..usual }),
         ReaderState::Asks if course_place::is_graded() => Button { action: None, ..usual },
         ReaderState::Asks if has_points => go_on("page-course-show-answer"),
-        ReaderState::Asks if !is_compact => go_on("page-story-show-answer"),
+        ReaderState::Asks if !is_figure => go_on("page-story-show-answer"),
         ReaderState::Moving => usual,
         _ => Button { label: telling.button.clone().unwrap_or(usual.label), ..usual },
     }

@@ -1,6 +1,6 @@
 //! The caption of one moment with its question or task, or else what the reader has changed.
 
-use super::{Props, question, task};
+use super::{Layout, Props, question, task};
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
 use crate::glossary;
@@ -8,7 +8,7 @@ use faultline_session::captions::{ReaderState, Telling};
 use yew::prelude::*;
 
 pub(super) fn view(props: &Props, telling: &Telling) -> Html {
-    if let (true, Some(explanation)) = (props.layout.is_compact(), &props.explanation)
+    if let (Layout::Figure, Some(explanation)) = (props.layout, &props.explanation)
         && telling.task.is_none()
     {
         return html! { <div class="current changed">{ explanation.clone() }</div> };

@@ -30,8 +30,10 @@ const TASK_BUTTON: &str = ".exercise > .primary-button:not([hidden])";
 pub(crate) enum Layout {
     Story,
     Tour,
+    /// Below the picture: in a figure, on a projector, and as the preview of a script.
     Figure,
-    Preview,
+    /// A tour in the same place.
+    TourFigure,
 }
 
 impl Layout {
@@ -40,14 +42,17 @@ impl Layout {
         match self {
             Self::Story => ["story-steps", "story-controls"],
             Self::Tour => ["tour-card", "story-controls"],
-            Self::Figure => ["figure-caption", "figure-controls"],
-            Self::Preview => ["script-caption", "script-controls"],
+            Self::Figure | Self::TourFigure => ["figure-caption", "figure-controls"],
         }
     }
 
     /// Whether the buttons are small, and share a row below the picture with other controls.
     fn is_compact(self) -> bool {
-        matches!(self, Self::Figure | Self::Preview)
+        matches!(self, Self::Figure | Self::TourFigure)
+    }
+
+    fn is_tour(self) -> bool {
+        matches!(self, Self::Tour | Self::TourFigure)
     }
 }
 

@@ -37,6 +37,8 @@ pub(crate) struct Props {
     pub(crate) lab: LabHandle,
     pub(crate) view_version: ViewVersion,
     pub(crate) playing: bool,
+    /// The presenter's controls, while the page fills the screen.
+    pub(crate) presenter: Option<Html>,
     pub(crate) send: Callback<UserAction>,
 }
 

@@ -5,6 +5,7 @@ use crate::actions::scenario_request::{ScenarioRequest, Source};
 use crate::base::words;
 use crate::browser::run_chunks::{load_protocol, sequence_diagram};
 use crate::browser::{mount_page, page_url};
+use crate::figure::footer;
 use crate::opening::scenario_loading::LoadOutcome;
 use faultline_scenario::catalogue::protocol_catalogue::is_loaded;
 use faultline_scenario::{ScenarioFile, script};
@@ -45,6 +46,7 @@ pub(super) fn prepare() {
         crate::dialog::add_frame_styles();
         // Without its styles the editor is ugly, and still works.
         let _ = mount_page::add_styles(include_str!("script.css"));
+        footer::add_styles_and_texts();
     });
 }
 

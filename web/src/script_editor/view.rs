@@ -4,17 +4,14 @@ use super::editor::{Editor, Msg, Notice};
 use super::examples::{self, Examples};
 use super::name_dialog::NameDialog;
 use super::{Props, drafts, remarks};
-use crate::actions::user_actions::UserAction;
 use crate::base::words;
 use crate::dialog::manual;
 use crate::opening::banners::loading_text;
 use crate::reader::{Layout, Reader};
-use crate::widgets::icons::{Icon, icon};
-use crate::widgets::playback_controls::round_button;
+use crate::widgets::playback_controls::{BY_EVENT, step_buttons};
 use crate::widgets::shared_widgets::close_button;
 use crate::widgets::timeline::Timeline;
 use faultline_scenario::protocol_title;
-use faultline_session::Command;
 use yew::prelude::*;
 
 impl Editor {
@@ -114,40 +111,28 @@ impl Editor {
 
     /// The story as its reader will see it, with the buttons that play it.
     pub(super) fn view_preview(&self, ctx: &Context<Self>) -> Html {
-        let Props { lab, playing, send, .. } = ctx.props();
-        let (sign, word) =
-            if *playing { (Icon::Pause, "page-pause") } else { (Icon::Play, "page-play") };
-        let after_buttons = html! {
-            <button type="button" class="quiet-button script-play"
-                onclick={ctx.link().callback(|_| Msg::PlayOrPause)}>
-                { icon(sign) }{ words::plain(word) }
-            </button>
-        };
+        let Props { lab, playing, presenter, send, .. } = ctx.props();
+        let after_buttons = html! { <>{ self.view_moment(ctx) }{ presenter.clone() }</> };
         let telling = lab.telling();
         let advice =
             || html! { <p class="script-advice">{ words::plain("page-script-no-caption") }</p> };
         // There may be captions after the line that has the problem.
         let explanation = (telling.is_none() && self.problem.is_none()).then(advice);
-        let asks = lab.read(|it| {
-            it.timeline().opened_scenario().steps.iter().any(|it| it.question.is_some())
-        });
+        let of_story = telling.is_some().then_some("of-story");
         html! {
-            <div class={classes!("script-preview", asks.then_some("has-question"))}>
-                <Reader layout={Layout::Preview} {telling} {explanation} send={send.clone()}
-                    around_buttons={[self.view_moment(ctx), after_buttons]} />
+            <div class={classes!("script-preview", "figure-footer", of_story)}>
+                <Reader layout={Layout::Figure} {telling} {explanation} send={send.clone()}
+                    around_buttons={[step_buttons(send, *playing, BY_EVENT), after_buttons]} />
             </div>
         }
     }
 
-    /// The row in which the author chooses a moment, and gives it a caption.
+    /// Here the author chooses a moment, and gives it a caption.
     fn view_moment(&self, ctx: &Context<Self>) -> Html {
         let Props { lab, view_version, send, .. } = ctx.props();
-        let step = |sign, word, to| round_button(send, sign, word, "", Some(UserAction::Do(to)));
         let now = lab.read(|session| session.timeline().moment().time);
         html! {
             <div class="script-moment">
-                { step(Icon::StepBack, "page-step-back", Command::StepBack) }
-                { step(Icon::StepForward, "page-step-on", Command::StepForward) }
                 <Timeline lab={lab.clone()} view_version={*view_version} send={send.clone()}
                     until={self.moments.reach()} playback_refs={self.playback_refs.clone()} />
                 <span class="clock">{ words::clock(now) }</span>

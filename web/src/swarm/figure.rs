@@ -1,5 +1,6 @@
 //! The figure of a swarm, and its dialog *Share*.
 
+use super::playback_controls::BY_SLICE;
 use super::run::SwarmRun;
 use crate::actions::user_actions::UserAction;
 use crate::dialog::share::{Share, Subject};
@@ -23,6 +24,7 @@ impl SwarmRun {
             telling: self.swarm.telling(),
             explanation,
             playing,
+            step_names: BY_SLICE,
             speed: self.speed(),
             timeline: self.view_slider(&send),
             buttons: Html::default(),

@@ -6,9 +6,8 @@ use crate::actions::user_actions::UserAction;
 use crate::base::words::{self, TextArgument};
 use crate::browser::full_screen::is_full_screen;
 use crate::figure::presenter::Speed;
-use crate::widgets::icons::Icon;
 use crate::widgets::playback_controls::{
-    BarParts, jump_button, play_button, playback_bar, round_button, selected_index,
+    BarParts, jump_button, playback_bar, selected_index, step_buttons,
 };
 use faultline_kernel::Time;
 use faultline_session::Command;
@@ -18,24 +17,16 @@ use yew::prelude::*;
 
 /// The speeds on offer, in slices per second.
 const SPEEDS: [f64; 6] = [0.5, 1.0, 3.0, 10.0, 30.0, 100.0];
+/// The ids of the names of a step back and a step forward.
+pub(super) const BY_SLICE: [&str; 2] = ["page-swarm-step-back", "page-swarm-step-on"];
 
 impl SwarmRun {
     pub(super) fn view_playback_controls(&self, props: &Props<'_>) -> Html {
         let (send, editable) = (props.send, props.chrome.may.change);
-        let button = |sign, name, class, command| {
-            round_button(send, sign, name, class, Some(UserAction::Do(command)))
-        };
         let undo = [self.swarm.can_undo() || props.can_undo_visit, self.swarm.can_redo()];
-        let steps = html! {
-            <>
-                { button(Icon::StepBack, "page-swarm-step-back", "", Command::StepBack) }
-                { play_button(send, self.swarm.playing()) }
-                { button(Icon::StepForward, "page-swarm-step-on", "", Command::StepForward) }
-            </>
-        };
         playback_bar(BarParts {
             in_text: false,
-            steps,
+            steps: step_buttons(send, self.swarm.playing(), BY_SLICE),
             clock: html! { <span class="clock">{ self.swarm.clock_text() }</span> },
             tempo: self.view_speeds(send),
             timeline: self.view_slider(send),

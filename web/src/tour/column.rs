@@ -58,6 +58,13 @@ pub(super) fn Column(props: &Props) -> Html {
     });
     let Some(telling) = telling else { return Html::default() };
     let is_recap = place.script == tour.recap() && !is_away;
+    if props.is_figure {
+        return html! {
+            <section class="tour figure-footer of-story" aria-label={tour.title()}>
+                { view_reader(props, telling, is_recap, homework) }
+            </section>
+        };
+    }
     let away_class = is_away.then_some("is-away");
     html! {
         <section class={classes!("story", "tour", is_recap.then_some("recap"), away_class)}
@@ -110,7 +117,8 @@ fn view_reader(
     is_recap: bool,
     homework: Option<&Homework>,
 ) -> Html {
-    let Props { place, lab, explanation, glossary, send, .. } = props.clone();
+    let Props { place, lab, explanation, glossary, presenter, send, .. } = props.clone();
+    let layout = if props.is_figure { Layout::TourFigure } else { Layout::Tour };
     if let Some((task, homework)) = telling.task.as_mut().zip(homework) {
         task.has_solution &= !homework.is_solved;
     }
@@ -128,9 +136,10 @@ fn view_reader(
     let in_course = homework.and_then(|homework| homework.button(beyond(place, true), is_task));
     let onward = in_course.unwrap_or_else(|| onward(place, telling.state, is_recap));
     html! {
-        <Reader layout={Layout::Tour} {telling} {explanation} {onward} {send}
+        <Reader {layout} {telling} {explanation} {onward} {send}
             names={lab.names()} {glossary} has_previous={place.script > reach(place).start}
-            around_caption={[remark, recap.unwrap_or_default()]} />
+            around_caption={[remark, recap.unwrap_or_default()]}
+            around_buttons={[Html::default(), presenter.unwrap_or_default()]} />
     }
 }
 

@@ -35,6 +35,10 @@ pub(crate) struct Props {
     pub(crate) explanation: Option<Html>,
     /// Whether the words of a caption can be explained.
     pub(crate) glossary: bool,
+    /// Whether it has only a caption and one row of controls, below the picture.
+    pub(crate) is_figure: bool,
+    /// The presenter's controls, while the page fills the screen.
+    pub(crate) presenter: Option<Html>,
     pub(crate) send: Callback<UserAction>,
 }
 

@@ -99,21 +99,11 @@ pub(crate) struct Props {
 /// The bar at the bottom of the page.
 #[component]
 pub(crate) fn PlaybackControls(props: &Props) -> Html {
-    let button = |sign, name, class, command| {
-        round_button(&props.send, sign, name, class, Some(UserAction::Do(command)))
-    };
     let undo = [props.lab.can_undo() || props.can_undo_visit, props.lab.can_redo()];
-    let steps = html! {
-        <>
-            { button(Icon::StepBack, "page-step-back", "", Command::StepBack) }
-            { play_button(&props.send, props.playing) }
-            { button(Icon::StepForward, "page-step-on", "", Command::StepForward) }
-        </>
-    };
     let refs = &props.playback_refs;
     playback_bar(BarParts {
         in_text: props.in_text,
-        steps,
+        steps: step_buttons(&props.send, props.playing, BY_EVENT),
         clock: html! { <span class="clock" ref={refs.clock.clone()}></span> },
         tempo: html! { <><span class="speed" ref={refs.speed.clone()}></span>{ tempo(props) }</> },
         timeline: html! {
@@ -218,6 +208,24 @@ pub(crate) fn playback_bar(parts: BarParts<'_>) -> Html {
 pub(crate) fn jump_button(send: &Callback<UserAction>, word: &str, command: Command) -> Html {
     let onclick = send.reform(move |_: MouseEvent| UserAction::Do(command.clone()));
     html! { <button type="button" {onclick}>{ words::plain(word) }</button> }
+}
+
+/// The ids of the names of a step back and a step forward, in a run of events.
+pub(crate) const BY_EVENT: [&str; 2] = ["page-step-back", "page-step-on"];
+
+/// The button that plays, between those for single steps, whose names have these ids.
+pub(crate) fn step_buttons(
+    send: &Callback<UserAction>,
+    playing: bool,
+    [back, forward]: [&str; 2],
+) -> Html {
+    let step =
+        |sign, name, command| round_button(send, sign, name, "", Some(UserAction::Do(command)));
+    html! { <>
+        { step(Icon::StepBack, back, Command::StepBack) }
+        { play_button(send, playing) }
+        { step(Icon::StepForward, forward, Command::StepForward) }
+    </> }
 }
 
 /// The button that plays a paused run and pauses a playing one.

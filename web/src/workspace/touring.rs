@@ -2,6 +2,7 @@
 
 use super::Workspace;
 use crate::actions::tour_place::TourPlace;
+use crate::chrome::{Chrome, Side};
 use crate::state::lab_handle::LabHandle;
 use crate::tour::{self, TourChunk};
 use yew::Html;
@@ -19,11 +20,22 @@ impl Workspace {
     }
 
     /// The column of the tour, if one is open.
-    pub(super) fn view_tour(&self, lab: &LabHandle, playing: bool) -> Option<Html> {
+    pub(super) fn view_tour(&self, lab: &LabHandle, playing: bool, chrome: Chrome) -> Option<Html> {
         let (tour, place) = self.tour()?;
         let (explanation, glossary) = (self.view_outcome(lab), self.glossary);
+        let (is_figure, presenter) = (chrome.grid.side == Side::Caption, self.view_presenter(lab));
         let (lab, view_version, send) = (lab.clone(), self.view_version, self.send.clone());
-        let props = tour::Props { place, lab, view_version, playing, explanation, glossary, send };
+        let props = tour::Props {
+            place,
+            lab,
+            view_version,
+            playing,
+            explanation,
+            glossary,
+            is_figure,
+            presenter,
+            send,
+        };
         Some((tour.view)(props))
     }
 }

@@ -7,7 +7,8 @@ use crate::actions::user_actions::{Tab, UserAction};
 use crate::base::words;
 use crate::browser::live_region::{Announcement, LiveRegion};
 use crate::browser::page_url::ViewOptions;
-use crate::chrome::{self, Chrome, Guide, Staged, offers_playground};
+use crate::chrome::{self, Chrome, Guide, Side, Staged, offers_playground};
+use crate::figure::figure_view;
 use crate::panel::run_data::run_data;
 use crate::reader::{announcer, story::Story};
 use crate::stage::Stage;
@@ -86,7 +87,7 @@ impl Workspace {
             Guide::Silent => None,
             Guide::Welcome => Some(self.view_first_screen(lab, playing)),
             Guide::Script => self.view_script_editor(lab, playing),
-            Guide::Tour => self.view_tour(lab, playing),
+            Guide::Tour => self.view_tour(lab, playing, chrome),
             Guide::Caption => self.view_figure(lab),
             Guide::Playground => Some(self.view_playground(lab, chrome)),
             Guide::Story => {
@@ -188,7 +189,8 @@ impl Workspace {
     fn view_time(&self, lab: &LabHandle, chrome: Chrome) -> Option<Html> {
         match chrome.guide {
             Guide::Welcome => Some(view_tours()),
-            Guide::Tour | Guide::Script => self.view_presenter(lab),
+            Guide::Tour if chrome.grid.side != Side::Caption => None,
+            Guide::Tour | Guide::Script => figure_view::loaded().map(|chunk| (chunk.projector)()),
             _ if !chrome.has_playback => None,
             _ => {
                 let until = stage_handling::loaded().filter(|_| chrome.has_toolbar);

@@ -59,6 +59,7 @@ impl Workspace {
         let props = script_editor::Props {
             text,
             resumes: self.visit().is_resumed,
+            presenter: self.view_presenter(&lab),
             lab,
             view_version,
             playing,
