@@ -69,6 +69,7 @@ page-story-play-on = Play on
 page-story-show-answer = Show the answer
 page-story-answer-first = Answer this question before you go on.
 page-figure-caption = Caption
+page-actions-more = More
 page-figure-position = { $step } of { $count }
 page-figure-next = Next
 page-story-guess = You predict “{ $answer }”. Now find out.

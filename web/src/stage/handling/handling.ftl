@@ -22,7 +22,6 @@ page-link-heal = Heal the link
 page-link-heal-one = Heal { $from } → { $to }
 
 # Menus and answers
-page-actions-more = More
 page-actions-catch = Catch a message
 page-actions-next = Next message
 page-card = Selection
