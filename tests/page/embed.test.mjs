@@ -52,7 +52,7 @@ test("it shows the diagram, the tools and the playback controls, and nothing els
   const { user } = await openEmbedded(t);
   await user.button("Crash").waitFor();
   await user.button("Play").waitFor();
-  for (const name of ["Events", "Properties"]) {
+  for (const name of ["Events", "Guarantees"]) {
     assert.equal(await user.scope.getByRole("region", { name }).isVisible(), false, name);
   }
   assert.equal(await user.scope.getByRole("navigation").isVisible(), false);
@@ -93,7 +93,7 @@ test("it shows the panels that the address names, and pauses at the moment in th
     const query = "embed=1&motion=full&panels=events&until=200&speed=1";
     const { user } = await openEmbedded(t, { query, width: 900 });
     await user.scope.getByRole("region", { name: "Events" }).waitFor();
-    assert.equal(await user.scope.getByRole("region", { name: "Properties" }).isVisible(), false);
+    assert.equal(await user.button("Guarantees").count(), 0);
     await user.button("Play").waitFor();
     assert.equal(await user.seconds(), 0.2);
   });

@@ -32,7 +32,7 @@ function measure(frame) {
   return frame.evaluate(() => {
     const box = (element) => element.getBoundingClientRect();
     const all = (selector) => [...document.querySelectorAll(selector)];
-    const { width, height } = box(document.querySelector(".scene, .swarm .stage"));
+    const { width, height } = box(document.querySelector(".scene, .swarm-stage"));
     const middles = all("button:not(.answer), a, input, [role=slider]")
       .filter((it) => !it.closest(".node-list, .heal-here"))
       .map(box).filter((it) => it.width > 0).map((it) => it.y + it.height / 2)
@@ -257,7 +257,7 @@ for (const viewport of [...atNight({ width: 1920, height: 1080 }), { width: 1024
     const { labels, captionSize, controls } = await page.evaluate(() => {
       const all = (selector) => [...document.querySelectorAll(selector)];
       const size = (element) => Number.parseFloat(getComputedStyle(element).fontSize);
-      const [picture, text] = all(".picture, .figure-caption");
+      const [[picture], [text]] = [all(".picture"), all(".figure-caption")];
       const scale = picture.getBoundingClientRect().height / picture.viewBox.baseVal.height;
       return {
         labels: all(".picture text").map((label) => size(label) * scale),

@@ -37,7 +37,7 @@ test("a lecturer presents from the first screen, slows down, steps and leaves", 
   await user.button("Share").waitFor();
   for (const speed of ["10 %", "10 %"]) {
     await page.keyboard.press(",");
-    await page.locator(".stage-answer", { hasText: `Speed: automatic, ${speed}` }).waitFor();
+    await page.locator(".action-answer", { hasText: `Speed: automatic, ${speed}` }).waitFor();
   }
   assert.deepEqual(pageErrors, []);
 });
@@ -54,6 +54,37 @@ test("Present has one subtitle, also where the page has two sentences", async (t
     return all.length === 2 && all.map((sentence) => sentence.checkVisibility());
   });
   assert.deepEqual(await shown.jsonValue(), [true, false]);
+});
+
+test("a tour and a script are presented with the labels and the bar of a story", async (t) => {
+  const site = await servePage(t);
+  const viewport = { width: 1920, height: 1080 };
+  const options = { viewport, reducedMotion: "reduce" };
+  const { page, pageErrors } = await openMonitoredPage(t, browser, [site], options);
+  const user = new PageUser(page, page, pageErrors);
+  await page.goto(site);
+  for (const [fragment, next] of [["tour=paxos&chapter=2", "Continue"], ["write", "Next"]]) {
+    await page.goto(`${site}#${fragment}`);
+    await user.button(next).waitFor();
+    await user.press("Present");
+    const bar = page.locator(".figure-controls");
+    const exit = bar.getByRole("button", { name: "Exit" });
+    await exit.waitFor();
+    await user.waitUntilStill();
+    const stage = await page.locator(".stage-area").boundingBox();
+    await bar.getByRole("button", { name: next }).click();
+    await user.waitUntilStill();
+    assert.deepEqual(await page.locator(".stage-area").boundingBox(), stage);
+    const labels = await page.locator(".scene > .picture").evaluate((picture) => {
+      const scale = picture.getBoundingClientRect().height / picture.viewBox.baseVal.height;
+      return [...picture.querySelectorAll("text")]
+        .map((label) => Number.parseFloat(getComputedStyle(label).fontSize) * scale);
+    });
+    assert.ok(labels.length > 5 && Math.min(...labels) >= viewport.height / 40, String(labels));
+    await exit.click();
+    await user.button("Share").waitFor();
+  }
+  assert.deepEqual(pageErrors, []);
 });
 
 test("a click on the timeline skips ahead of what was played", async (t) => {
@@ -74,8 +105,8 @@ test("dragging the timeline pauses, and dragging the sequence diagram scrolls", 
   await user.press("Play");
   await drag(".timeline", 0.2, 0.5);
   await user.button("Play").waitFor();
-  await user.chooseView("Sequence diagram");
-  await user.page.getByLabel("View: Sequence diagram").waitFor();
+  await user.chooseView("Sequence");
+  await user.page.locator(".views > [aria-current]", { hasText: "Sequence" }).waitFor();
   await user.waitUntilStill();
   const before = await user.seconds();
   await drag(".stage > .scene", 0.3, 0.7);
