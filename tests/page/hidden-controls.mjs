@@ -10,7 +10,9 @@ export function hiddenControls() {
     box.right < right + 1.5 && box.bottom < bottom + 1.5;
 
   function fault(control, box) {
-    for (let around = control.parentElement; around; around = around.parentElement) {
+    const outer = (it) =>
+      (getComputedStyle(it).position === "absolute" ? it.offsetParent : it.parentElement);
+    for (let around = outer(control); around; around = outer(around)) {
       const { overflowX, overflowY, display } = getComputedStyle(around);
       if (overflowY === "visible" || display === "contents") continue;
       if (fits(box, around.getBoundingClientRect())) continue;

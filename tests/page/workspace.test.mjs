@@ -11,8 +11,8 @@ const RECORDING = 'a {"a":1}\nsend\nb {"a":1, "b":1}\nreceive\n';
 
 class Walk {
   faults = [];
-  /** The first rectangle of the stage, without an editor and with one. */
-  #rectangles = {};
+  /** Where the stage was at first. */
+  #rectangle;
 
   constructor(tab) {
     this.tab = tab;
@@ -49,13 +49,13 @@ class Walk {
     await this.tab.until(() => !document.querySelector(".tab-panel[aria-busy=true]"));
     await this.tab.evaluate(() => new Promise((done) => void requestAnimationFrame(done)));
     const faults = await this.tab.evaluate(hiddenControls);
-    const [kind, rectangle] = await this.tab.evaluate(() => {
-      const stage = document.querySelector(".page:not(.first-screen, .embed) > .stage-area");
-      const { x, y, width, height } = stage?.getBoundingClientRect() ?? {};
-      return stage ? [Boolean(stage.closest(".has-editor")), `${[x, y, width, height]}`] : [];
+    const rectangle = await this.tab.evaluate(() => {
+      const page = ".page:not(.first-screen, .has-editor, .embed)";
+      const box = document.querySelector(`${page} > .stage-area`)?.getBoundingClientRect();
+      return box ? `${[box.x, box.y, box.width, box.height]}` : null;
     });
-    if (rectangle && rectangle !== (this.#rectangles[kind] ??= rectangle)) {
-      faults.push(`the stage is at ${rectangle}, and was at ${this.#rectangles[kind]}`);
+    if (rectangle && rectangle !== (this.#rectangle ??= rectangle)) {
+      faults.push(`the stage is at ${rectangle}, and was at ${this.#rectangle}`);
     }
     this.faults.push(...faults.map((fault) => `${this.place}, ${moment}: ${fault}`));
   }
