@@ -124,7 +124,7 @@ paxos-goal-two-values = Get two different values chosen
 ## What a new value of a control changes, and how to see it
 
 paxos-changed-acceptors = { $overlap ->
-        [0] With { $value } acceptors, quorums of { $phase1_quorum } and { $phase2_quorum } need not overlap. A proposer can miss a chosen value. Go step by step: get blue chosen, and let the next ballot hear only from the other acceptors.
+        [0] With { $value } acceptors, quorums of { $phase1_quorum } and { $phase2_quorum } need not overlap. A proposer can miss a chosen value. Press “Deliver by hand”: get blue chosen, and let the next ballot hear only from the other acceptors.
        *[1] { $value ->
                 [one] A single acceptor now decides alone
                *[other] With { $value } acceptors, a ballot needs { $phase1_quorum } of them to promise and { $phase2_quorum } to accept
@@ -138,7 +138,7 @@ paxos-changed-phase1_quorum = A proposer now needs { $value ->
         [one] one promise
        *[other] { $value } promises
     } before it proposes. { $overlap ->
-        [0] A value is chosen by { $phase2_quorum } of the { $acceptors } acceptors, so it can miss that value. Go step by step: get blue chosen, and let the next ballot hear only from the other acceptors.
+        [0] A value is chosen by { $phase2_quorum } of the { $acceptors } acceptors, so it can miss that value. Press “Deliver by hand”: get blue chosen, and let the next ballot hear only from the other acceptors.
        *[1] At least { $phase2_quorum } of the { $acceptors } acceptors { $phase2_quorum ->
                 [one] holds
                *[other] hold
@@ -152,7 +152,7 @@ paxos-changed-phase2_quorum = A value is now chosen once { $value ->
         [one] one acceptor accepts
        *[other] { $value } acceptors accept
     } it. { $overlap ->
-        [0] A later proposer hears from only { $phase1_quorum } of the { $acceptors }, so it can miss that value. Go step by step: get blue chosen, and let the next ballot hear only from the other acceptors.
+        [0] A later proposer hears from only { $phase1_quorum } of the { $acceptors }, so it can miss that value. Press “Deliver by hand”: get blue chosen, and let the next ballot hear only from the other acceptors.
        *[1] A later proposer hears from { $phase1_quorum } of the { $acceptors }, so it always learns of that value. { $may_fail ->
                 [0] But no acceptor may fail: start again, crash one
                 [one] One acceptor may fail: start again, crash one
