@@ -69,8 +69,11 @@ test("a student's first ten minutes go as the guide says", async (t) => {
   await guide.press("No");
 
   await guide.press("Playground");
+  // The story has a tab Setup too, so the playground must have opened first.
+  await guide.see("Try next");
+  await guide.press("Setup");
   await guide.press("Fresh playground");
-  await guide.see("What happened", "Try next");
+  await guide.control("Events").and(page.locator("[aria-expanded=true]")).waitFor();
   await skipUntil(page, page.locator(LEADER));
   await crash(guide, LEADER);
   await page.keyboard.press("Escape");
