@@ -19,7 +19,7 @@ export const TOPICS = {
   "limits.html#security": "privacy, personal data, student data",
   "page.html#time": "go back in time, pause a run, slow down",
   "page.html#changing-a-run": "crash a node, partition the network, drop a message",
-  "page.html#panels": "change the settings, number of servers, number of nodes",
+  "page.html#setup": "change the settings, number of servers, number of nodes",
   "python.html#sweeps": "run many seeds, plot results",
   "scenarios.html#network": "message loss, network latency, message delay",
   "search.html": "exhaustive search, model checking, model checker",
