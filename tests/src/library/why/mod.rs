@@ -3,6 +3,7 @@
 mod diagrams;
 mod pseudocode;
 mod reasons;
+mod subjects;
 
 use faultline_analysis::chaos::random_scenario;
 use faultline_explain::why;

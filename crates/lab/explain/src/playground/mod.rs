@@ -50,6 +50,7 @@ pub use journal::Journal;
 pub use journal::{JournalIcon, JournalLine, journal_of};
 pub use journal::{headline, outcomes_only_in};
 pub use narration::narration_at_rest;
+pub(crate) use narration::sentence_of_event;
 pub use narration::{
     ButtonRow, Narration, buttons_at, narration_at_end, narration_of, outcomes_of,
     playground_at_end,

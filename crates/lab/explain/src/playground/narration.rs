@@ -99,6 +99,22 @@ pub(super) fn run_at(session: &Session) -> RunAt<'_> {
     RunAt { play, world: play.run.view(), moment: session.timeline().moment(), selected: None }
 }
 
+/// An event in the words of the journal if it is a decision, and otherwise of the list of events.
+pub(crate) fn sentence_of_event(session: &Session, event: u32) -> Option<String> {
+    let run = run_at(session);
+    match run.play.run.log().get(event)?.kind() {
+        EventKind::Note => Some(run.note_sentence(event, super::JournalIcon::Step)?.text),
+        // The first of its causes says which entries contradict each other.
+        EventKind::Broken => {
+            let rows = faultline_session::describe::why(session.timeline(), event);
+            Some(rows.into_iter().next()?.text)
+        }
+        _ => {
+            Some(EventFormatter { about: run.play.protocol.about, play: run.play }.row(event)?.text)
+        }
+    }
+}
+
 /// The protocol's requests and timeouts that can be aimed at this node or name it, for its menu.
 #[must_use]
 pub fn buttons_at(session: &Session, node: NodeId) -> Vec<ButtonRow> {

@@ -1,11 +1,11 @@
 //! The pseudocode of a protocol, with the line that an event has applied.
 
-use super::past_of;
+use super::{Subject, past_of};
 use faultline_kernel::NodeId;
 use faultline_picture::Explanation;
 use faultline_scenario::{Scenario, words};
 use faultline_session::Session;
-use faultline_session::picture::sequence::past::Past;
+use faultline_session::picture::sequence::past::{Past, SEARCHED_EVENTS_MAX};
 use faultline_session::picture::sequence::pseudocode::{self, Line, OtherWording, has};
 use faultline_session::picture::sequence::texts::say;
 use faultline_sim::{EventKind, RequestFate};
@@ -103,6 +103,55 @@ pub fn algorithm_of(session: &Session, explanation: &Explanation) -> Option<Algo
     })
 }
 
+/// The pseudocode with the line that explains a subject: for a violation the line that was changed,
+/// and for a request that waits the line that has counted its replies.
+#[must_use]
+pub fn rule_of(session: &Session, subject: &Subject) -> Option<Algorithm> {
+    let (explanation, mut past) = (&subject.explanation, past_of(session, &subject.explanation));
+    let mut algorithm = match awaited_reply(&past, explanation) {
+        Some(reply) => algorithm_of(session, &Explanation::new(Vec::new(), vec![reply]))?,
+        None => algorithm_of(session, explanation)?,
+    };
+    let is_changed = |line: usize| algorithm.lines[line].is_changed();
+    if subject.blames_rule && !algorithm.applied.as_ref().is_some_and(|it| is_changed(it.line)) {
+        let violation = explanation.events.iter().find(|it| past.is(**it, EventKind::Broken));
+        past.end = violation.map_or(past.end, |event| past.log.step_end(*event));
+        let changed: Vec<usize> = (0..algorithm.lines.len()).filter(|it| is_changed(*it)).collect();
+        if let Some(applied) = latest_application(&past, &changed) {
+            (algorithm.applied, algorithm.is_extension) = (Some(applied), false);
+        }
+    }
+    Some(algorithm)
+}
+
+/// The first reply to the messages that a node has sent for a request that still waits.
+fn awaited_reply(past: &Past<'_>, explanation: &Explanation) -> Option<u32> {
+    let waiting = explanation.request.filter(|request| request.answer.is_none())?;
+    let (asked, _) = past.request(&waiting)?;
+    if past.reported(explanation).first() != Some(&asked) {
+        return None;
+    }
+    let arrival = |send| past.ending(send).filter(|event| past.is(*event, EventKind::Deliver));
+    let replies = past.sends(asked).filter_map(arrival).flat_map(|request| past.sends(request));
+    replies.filter_map(arrival).filter(|it| past.record(*it).node == past.record(asked).node).min()
+}
+
+/// The latest application of one of these lines. A line that no event lists, such as a condition,
+/// counts as applied with its rule.
+fn latest_application(past: &Past<'_>, wanted: &[usize]) -> Option<AppliedLine> {
+    let lines = &past.pseudocode?.lines;
+    let latest = |line: usize, among: Range<usize>| {
+        let is_applied =
+            |event: &u32| lines[among.clone()].iter().any(|it| applies(past, it, *event));
+        Some(((0..past.end).rev().take(SEARCHED_EVENTS_MAX).find(is_applied)?, line))
+    };
+    let own = wanted.iter().filter_map(|line| latest(*line, *line..line + 1)).max();
+    let of_rule = || wanted.iter().filter_map(|it| latest(*it, rule_around(lines, *it))).max();
+    let (event, line) = own.or_else(of_rule)?;
+    let applied = AppliedLine::new(past, lines, line, event)?;
+    Some(if own.is_some() { applied } else { AppliedLine { values: None, ..applied } })
+}
+
 impl Algorithm {
     /// Every line that was applied, the main one first.
     pub fn applied_lines(&self) -> impl Iterator<Item = &AppliedLine> {
@@ -123,6 +172,12 @@ impl AppliedLine {
 }
 
 impl AlgorithmLine {
+    /// Whether the nodes follow another wording of it, or it is switched off.
+    #[must_use]
+    pub fn is_changed(&self) -> bool {
+        self.chosen().is_some() || self.switch.as_ref().is_some_and(|switch| switch.is_off)
+    }
+
     /// The wording that the nodes follow instead of [`Self::text`].
     #[must_use]
     pub fn chosen(&self) -> Option<&Wording> {

@@ -1,6 +1,6 @@
 //! Answers *Why?* with a sequence diagram, and *By which rule?* with a line of pseudocode.
 //!
-//! Both are made from one [`Explanation`]. The page has none of this in its first load.
+//! Both are made from one [`Subject`]. The page has none of this in its first load.
 
 pub(crate) mod reasons;
 mod rewording;
@@ -8,14 +8,16 @@ mod selection;
 mod diagram;
 mod algorithm;
 mod applied_rules;
+mod subject;
 
 pub use algorithm::{
     Algorithm, AlgorithmLine, AppliedLine, RuleSwitch, Wording, algorithm_lines, algorithm_of,
-    has_algorithm,
+    has_algorithm, rule_of,
 };
 pub(crate) use applied_rules::applied_rules;
 pub use diagram::{SequenceDiagram, sequence_diagram};
 pub use rewording::with_wording;
+pub use subject::{Asks, Subject};
 
 use faultline_picture::Explanation;
 use faultline_session::picture::sequence::past::Past;
