@@ -104,7 +104,7 @@ test("a past message has a card in every sequence diagram", async (t) => {
     assert.match(await verdictOf(user, label), /^n\d voted/);
   };
   await user.press(/wins the election/);
-  await user.press("Why?");
+  await page.locator(".journal").getByRole("button", { name: "Why?" }).click();
   await check(".why-diagram");
   await assertInSight(user, page.locator(".selected-message"));
   await user.find("Space-time diagram");

@@ -20,30 +20,33 @@ async function ask(t, fragment, options = {}) {
 }
 
 for (const [width, height] of [[1280, 800], ...atNight([360, 740])]) {
-  test(`the panel has the rule in view, and follows the run: ${width} pixels`, async (t) => {
+  test(`the panel asks, shows the rule, and follows the run: ${width} pixels`, async (t) => {
     const { user, why, line } = await ask(t, ADOPTION, { viewport: { width, height } });
     assert.match(await line.innerText(), /here: blue, from ballot 1/);
     await why.getByRole("heading", { name: "The rule that Proposer B applied" }).waitFor();
     const labels = await why.locator(".why-diagram text").allTextContents();
     assert.match(labels.join(" "), /adopts blue/);
+    await why.getByRole("heading", { name: /^Proposer B .*blue.* Why\?$/ }).waitFor();
 
-    const [stage, panel, diagram, half, rule, applied] = await Promise.all(
-      [".stage", ".why", ".why-diagram", ".why-half:first-child", ".why-rule",
+    const [stage, panel, diagram, causes, rule, applied] = await Promise.all(
+      [".stage-area", ".tab-panel", ".why-diagram", ".why-causes", ".why-rule",
         ".why-rule [aria-current]"].map((selector) => user.page.locator(selector).boundingBox()));
-    if (width > 700) {
-      assert.ok(stage.height > 150 && stage.y + stage.height <= panel.y + 1, "it covers nothing");
+    const isBeside = panel.x + panel.width <= stage.x + 1;
+    assert.ok(isBeside || stage.y + stage.height <= panel.y + 1, "it covers nothing");
+    assert.ok(diagram.x + diagram.width <= panel.x + panel.width, "the diagram fits");
+    assert.ok(rule.y >= causes.y + causes.height - 1, "the rule follows the causes");
+    if (isBeside) {
+      assert.ok(applied.y + applied.height / 2 < panel.y + panel.height, "its line is in view");
     }
-    assert.ok(diagram.x + diagram.width <= (width > 700 ? rule.x : width), "the diagram fits");
-    assert.equal(rule.y >= half.y + half.height - 1, width < 700, "stacked on a phone");
-    const middle = applied.y + applied.height / 2;
-    assert.ok(rule.y < middle && middle < panel.y + panel.height, "the applied line is in view");
     assert.deepEqual(await axeViolations(user.page), []);
 
     assert.equal(await why.getByRole("listitem").count(), 5);
     await user.press("Whole algorithm");
     await why.getByText("start a ballot:").waitFor();
     await user.press("List of causes");
-    await why.getByText(/Proposer B has to propose blue/).waitFor();
+    await why.locator(".cause-chain").getByText(/Proposer B has to propose blue/).waitFor();
+    await user.press("Show in Sequence");
+    await why.getByRole("button", { name: "Show in Sequence", pressed: true }).waitFor();
     // The step points at the proposer, and the next events happen at the acceptors.
     await user.seekUntil(() => line.filter({ hasText: "accept v, and save" }).count(), "l");
     await why.getByRole("button", { name: "Close" }).click();
@@ -62,7 +65,8 @@ test("a long diagram opens at the explained event, although later ones follow", 
   await user.press(/^Propose green/);
   await page.locator(".journal").getByText("learns that blue is chosen").nth(1).waitFor();
   await user.press(/gives up green and proposes blue/);
-  await page.keyboard.press("w");
+  await page.locator(".journal").getByRole("button", { name: "Why?" }).click();
+  await page.getByRole("heading", { name: /B gives up green and proposes blue. Why/ }).waitFor();
   await page.locator(".why-diagram").getByText("continued:").first().waitFor();
   await page.waitForFunction(() => {
     const seen = document.querySelector(".why-body").getBoundingClientRect();
@@ -134,7 +138,7 @@ test("a run without pseudocode has the list of causes beside its diagram", async
   assert.deepEqual(user.pageErrors, []);
 });
 
-slowTest("a story offers Why? without its details, also on a phone", async (t) => {
+slowTest("a story offers Why? without an open tab, also on a phone", async (t) => {
   const options = { fragment: ADOPTION, story: true };
   const user = await PageUser.open(t, browser, await servePage(t), options);
   for (const width of [1280, 320]) {
@@ -144,5 +148,5 @@ slowTest("a story offers Why? without its details, also on a phone", async (t) =
     await user.page.keyboard.press("Escape");
     await user.page.locator(".why-diagram").waitFor({ state: "detached" });
   }
-  assert.equal(await user.button("Details").getAttribute("aria-expanded"), "false");
+  assert.equal(await user.page.getByRole("region", { name: "Events" }).count(), 0);
 });

@@ -5,7 +5,9 @@ use crate::actions::scenario_request::{OpeningStatus, ScenarioRequest};
 use crate::actions::setting_change::SettingChange;
 use crate::browser::theme::Theme;
 use faultline_analysis::compare;
+use faultline_explain::playground::SentenceRow;
 use faultline_explain::settings::Setting;
+use faultline_explain::why;
 use faultline_kernel::NodeId;
 use faultline_scenario::{Input, OpenView, Scenario};
 use faultline_session::{Command, describe};
@@ -59,10 +61,10 @@ pub(crate) enum UserAction {
     Escape,
     /// Shows the causes of an event, or hides them.
     Explain(Option<u32>),
-    /// Shows the causes of the latest event, or of the last one of the selection.
+    /// Shows the causes of the selection, or else of what is going on.
     ExplainCurrent,
-    /// Shows the rule behind the verdict of the open card, beside the causes of an event.
-    ExplainRule(Option<u32>),
+    /// Shows the causes of what a button stands beside.
+    ExplainTopic(Topic),
     /// Divides the stage for a second view, or ends that.
     ShowView(Option<LowerView>),
     /// Opens a tab, or closes the open one.
@@ -255,6 +257,25 @@ impl Selection {
             _ => faultline_session::moves::node_of(gesture).map(Self::Node),
         }
     }
+}
+
+/// What *Why?* is asked about.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub(crate) enum Topic {
+    /// Whatever the guide or the picture is about.
+    #[default]
+    Current,
+    Event(u32),
+    /// The caption of a story.
+    Step,
+    /// A sentence of the playground or its journal.
+    Sentence(Rc<SentenceRow>),
+    /// The subject of a card.
+    Card(Selection),
+    /// The rule behind the verdict of a card, with the event of that if it has happened.
+    Verdict(Selection, Option<u32>),
+    /// The subject that is open, which stays while the reader visits its causes.
+    Kept(Rc<why::Subject>),
 }
 
 /// A tool that changes what the pointer does in the diagram.

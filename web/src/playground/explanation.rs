@@ -2,16 +2,16 @@
 
 use super::last_change::{ToldChange, use_until_read};
 use crate::actions::concepts_page::link;
-use crate::actions::user_actions::UserAction;
+use crate::actions::user_actions::{Topic, UserAction};
 use crate::base::node_names::NodeNames;
 use crate::base::words;
 use crate::glossary::{self, split_at_names};
 use faultline_explain::playground::SentenceRow;
 use faultline_kernel::NodeId;
 use faultline_kernel::playground::Tone;
-use faultline_session::Command;
 use gloo::timers::callback::Timeout;
 use std::cell::RefCell;
+use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -69,11 +69,15 @@ pub(super) fn ExplanationCard(props: &Props) -> Html {
         }
     };
     let is_line = sentence.map(|it| &it.text) != situation.map(|it| &it.text);
-    let event = sentence.and_then(|sentence| sentence.explanation().events.first().copied());
-    let send = props.send.clone();
-    let onclick = move |_: MouseEvent| {
-        send.emit(UserAction::Do(Command::Pause));
-        send.emit(event.map_or(UserAction::ExplainCurrent, |it| UserAction::Explain(Some(it))));
+    let why = |sentence: Option<&SentenceRow>, place: Option<&'static str>| {
+        let topic = sentence.map_or(Topic::Current, |it| Topic::Sentence(Rc::new(it.clone())));
+        html! {
+            <button type="button" class={classes!("explain-button", place)}
+                hidden={change.is_some()}
+                onclick={props.send.reform(move |_| UserAction::ExplainTopic(topic.clone()))}>
+                { words::plain("page-why") }
+            </button>
+        }
     };
     let has_both = is_line && situation.is_some();
     html! {
@@ -84,10 +88,11 @@ pub(super) fn ExplanationCard(props: &Props) -> Html {
                     { paragraph(situation, Some("beside-journal")) }
                 }
                 <div class="explanation-links">
-                    <button type="button" class="explain-button" {onclick}
-                        hidden={change.is_some()}>
-                        { words::plain("page-why") }
-                    </button>
+                    // Yew loses its place if this appears directly before an empty component.
+                    if has_both {
+                        { why(situation, Some("beside-journal")) }
+                    }
+                    { why(sentence, has_both.then_some("without-journal")) }
                     { props.remedy.clone().filter(|_| change.is_none()) }
                     { view_concept(sentence, has_both.then_some("without-journal")) }
                     { view_concept(situation.filter(|_| has_both), Some("beside-journal")) }

@@ -2,13 +2,14 @@
 //! moments.
 
 use crate::actions::keyboard_shortcuts::focus;
-use crate::actions::user_actions::UserAction;
+use crate::actions::user_actions::{Topic, UserAction};
 use crate::base::words;
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::shared_widgets::scroll_to_line;
 use faultline_explain::playground::{JournalIcon, JournalLine};
 use faultline_session::Command;
 use gloo::timers::callback::Timeout;
+use std::rc::Rc;
 use std::sync::Arc;
 use web_sys::Element;
 use yew::prelude::*;
@@ -25,6 +26,8 @@ pub(super) struct Props {
     /// Replays the run without the action of a line, if the reader may change it.
     pub(super) without: Option<Callback<JournalLine>>,
     pub(super) may_write_down: bool,
+    /// Whether the line of the moment offers *Why?*. A journal in the guide has one below it.
+    pub(super) offers_why: bool,
     pub(super) send: Callback<UserAction>,
 }
 
@@ -50,6 +53,8 @@ pub(super) fn Journal(props: &Props) -> Html {
     let tab_stop = props.current.or(lines.last().map(|line| line.event));
     let focused = use_state_eq(|| None::<u32>);
     let explained = lines.iter().rposition(|line| Some(line.event) == props.with_reason);
+    let current = lines.iter().rposition(|line| Some(line.event) == props.current);
+    let selected = current.or(props.happened.min(lines.len()).checked_sub(1));
     // At the end of the run, the list stays at its newest line by itself.
     let in_past = (props.happened < props.lines.len()).then_some((props.happened, explained));
     let list = use_node_ref();
@@ -79,6 +84,9 @@ pub(super) fn Journal(props: &Props) -> Html {
                     <span>{ &line.text }{ repeats.unwrap_or_default() }</span>
                 </button>
                 { without.map(|it| view_without(line, it, *focused == Some(event))) }
+                if props.offers_why && Some(index) == selected && !line.is_action() {
+                    { view_why(line, &props.send) }
+                }
                 if has_reason {
                     <p class="reason">{ &line.reason }</p>
                 }
@@ -99,6 +107,17 @@ pub(super) fn Journal(props: &Props) -> Html {
                 </button>
             }
         </section>
+    }
+}
+
+fn view_why(line: &JournalLine, send: &Callback<UserAction>) -> Html {
+    let sentence = line.sentence.clone().map(Rc::new);
+    let topic = sentence.map_or(Topic::Event(line.event), Topic::Sentence);
+    html! {
+        <button type="button" class="explain-button" title={line.text.clone()}
+            onclick={send.reform(move |_| UserAction::ExplainTopic(topic.clone()))}>
+            { words::plain("page-why") }
+        </button>
     }
 }
 

@@ -63,7 +63,7 @@ pub(super) fn view_whole_journal(
 ) -> Html {
     // The tab has *Write this down* below it.
     let may = Permissions { write_down: false, ..may };
-    let journal = following::shown(lab).map(|shown| view_journal(lab, may, send, &shown.0, 0));
+    let journal = following::shown(lab).map(|shown| view_journal(lab, may, send, &shown.0, None));
     journal.unwrap_or_default()
 }
 
@@ -82,14 +82,15 @@ pub(super) fn view_setup(props: &Props<'_>) -> Html {
     </> }
 }
 
-/// The journal from this event on.
+/// The whole journal, or for the guide that of a what-if, which begins with this event.
 fn view_journal(
     lab: &LabHandle,
     may: Permissions,
     send: &Callback<UserAction>,
     narration: &Narration,
-    first: u32,
+    what_if: Option<u32>,
 ) -> Html {
+    let first = what_if.unwrap_or(0);
     let lines: Arc<[_]> = match narration.journal.partition_point(|line| line.event < first) {
         0 => narration.journal.clone(),
         earlier => narration.journal[earlier..].into(),
@@ -102,7 +103,7 @@ fn view_journal(
     let without = may.edit.then_some(without);
     html! {
         <Journal {lines} {happened} {current} with_reason={narration.line_with_reason} {without}
-            may_write_down={may.write_down} send={send.clone()} />
+            may_write_down={may.write_down} offers_why={what_if.is_none()} send={send.clone()} />
     }
 }
 
@@ -112,8 +113,8 @@ pub(super) fn view_outcome(lab: &LabHandle, may: Permissions, send: &Callback<Us
     let replayed = lab.shows_changed_run().then_some(0);
     let what_if =
         following::shown(lab).zip(lab.read(|session| session.story().what_if_start()).or(replayed));
-    let journal =
-        what_if.map(|((narration, _), first)| view_journal(lab, may, send, &narration, first));
+    let journal = what_if
+        .map(|((narration, _), first)| view_journal(lab, may, send, &narration, Some(first)));
     let dropped = other_actions::view_dropped(lab, send);
     html! { <>{ journal }{ dropped }{ view_explanation(lab, send) }</> }
 }

@@ -3,7 +3,7 @@
 use super::{Button, Layout, Reader, position};
 use crate::actions::course_place;
 use crate::actions::scenario_request::ScenarioRequest;
-use crate::actions::user_actions::UserAction;
+use crate::actions::user_actions::{Topic, UserAction};
 use crate::base::node_names::NodeNames;
 use crate::base::words;
 use crate::base::writing_direction::direction_of;
@@ -104,11 +104,16 @@ impl Story<'_> {
             && self.explanation.is_none()
             && self.telling.step() > 0
             && self.telling.state != ReaderState::Asks;
-        html! {
-            <button type="button" class="story-why explain-button" hidden={!is_offered}
-                onclick={self.send.reform(|_: MouseEvent| UserAction::ExplainCurrent)}>
-                { words::plain("page-why") }
-            </button>
-        }
+        why_button(is_offered, self.send)
+    }
+}
+
+/// *Why?* at the end of a caption.
+pub(crate) fn why_button(is_offered: bool, send: &Callback<UserAction>) -> Html {
+    html! {
+        <button type="button" class="story-why explain-button" hidden={!is_offered}
+            onclick={send.reform(|_: MouseEvent| UserAction::ExplainTopic(Topic::Step))}>
+            { words::plain("page-why") }
+        </button>
     }
 }

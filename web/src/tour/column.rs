@@ -11,6 +11,7 @@ use crate::actions::user_actions::UserAction;
 use crate::base::words;
 use crate::browser::page_url;
 use crate::glossary::marked;
+use crate::reader::story::why_button;
 use crate::reader::{Button, Layout, Reader, STOPPING_MS};
 use crate::state::lab_handle::LabHandle;
 use faultline_session::captions::{ReaderState, Telling};
@@ -132,13 +133,19 @@ fn view_reader(
         }
     };
     let recap = is_recap.then(|| view_recap(&std::mem::take(&mut telling.captions)));
+    // The first step only sets the scene, and a question, a task or a move is the reader's.
+    let offers_why = telling.step() > 0
+        && matches!(telling.state, ReaderState::Resting | ReaderState::Moving)
+        && (telling.task.is_none() && telling.your_move.is_none() && explanation.is_none())
+        && !page_url::view_options().embed;
+    let after_caption = recap.unwrap_or_else(|| why_button(offers_why, &send));
     let is_task = telling.state == ReaderState::Task;
     let in_course = homework.and_then(|homework| homework.button(beyond(place, true), is_task));
     let onward = in_course.unwrap_or_else(|| onward(place, telling.state, is_recap));
     html! {
         <Reader {layout} {telling} {explanation} {onward} {send}
             names={lab.names()} {glossary} has_previous={place.script > reach(place).start}
-            around_caption={[remark, recap.unwrap_or_default()]}
+            around_caption={[remark, after_caption]}
             around_buttons={[Html::default(), presenter.unwrap_or_default()]} />
     }
 }

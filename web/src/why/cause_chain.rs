@@ -1,12 +1,14 @@
 //! The causes of an event as text. A click on a cause goes to its moment.
 
-use crate::actions::user_actions::UserAction;
+use crate::actions::user_actions::{Topic, UserAction};
 use crate::base::words;
 use crate::panel::event_row_classes;
 use crate::state::lab_handle::{LabHandle, ViewVersion};
+use faultline_explain::why::Subject;
 use faultline_scenario::EventRow;
 use faultline_session::{Command, describe};
 use faultline_sim::MarkLevel;
+use std::rc::Rc;
 use yew::prelude::*;
 
 /// What the chain is given.
@@ -16,6 +18,7 @@ pub(super) struct Props {
     pub(super) version: ViewVersion,
     /// The event to explain.
     pub(super) event: Option<u32>,
+    pub(super) subject: Rc<Subject>,
     pub(super) send: Callback<UserAction>,
 }
 
@@ -45,11 +48,11 @@ pub(super) fn CauseChain(props: &Props) -> Html {
 fn view_row(props: &Props, caused: Option<bool>, row: EventRow) -> Html {
     let class = event_row_classes(&row);
     let clock = props.lab.read(|session| words::clock_of(session, row.time));
-    let (moment, event, send) = (row.moment, props.event, props.send.clone());
+    let (moment, subject, send) = (row.moment, props.subject.clone(), props.send.clone());
     let onclick = move |_: MouseEvent| {
         send.emit(UserAction::Do(Command::Seek(moment)));
         // The list stays, so that the reader can visit one cause after the other.
-        send.emit(UserAction::Explain(event));
+        send.emit(UserAction::ExplainTopic(Topic::Kept(subject.clone())));
     };
     let because = match caused {
         None => String::new(),

@@ -44,7 +44,7 @@ pub(crate) fn CodeLine(props: &LineProps) -> Html {
     };
     let choose = props.choose.as_ref().filter(|_| !line.wordings.is_empty());
     let label = words::say("page-why-change-line", &[("line", line.text.replace("**", "").into())]);
-    let is_off = line.chosen().is_some() || line.switch.as_ref().is_some_and(|it| it.is_off);
+    let is_off = line.is_changed();
     html! {
         <li class={format!("depth-{}", line.depth)} {onkeydown}
             aria-current={props.is_applied.then_some("step")}>

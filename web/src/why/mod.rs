@@ -5,29 +5,26 @@ mod cause_chain;
 mod code_line;
 mod panel;
 mod rule;
+mod subject;
 
 pub(crate) use code_line::CodeLine;
 
-use crate::actions::user_actions::{Selection, UserAction};
+use crate::actions::user_actions::{LowerView, Selection, Topic, UserAction};
 use crate::base::words;
 use crate::browser::chunk::chunk;
 use crate::browser::mount_page;
 use crate::chrome::Permissions;
 use crate::state::lab_handle::{LabHandle, ViewVersion};
-use faultline_explain::why;
 use panel::WhyPanel;
 use std::sync::Once;
 use yew::prelude::*;
 
 /// What the reader has asked about.
-#[derive(Clone, Copy, PartialEq, Default)]
+#[derive(Clone, PartialEq, Default)]
 pub(crate) struct Question {
-    /// An event, or with `None` whatever is being explained.
-    pub(crate) event: Option<u32>,
+    pub(crate) topic: Topic,
     /// How many events had happened. At any other moment the panel follows the run.
     pub(crate) asked_at: u32,
-    /// The subject of the card whose rule is asked for.
-    pub(crate) card: Option<Selection>,
 }
 
 /// What the panel is given.
@@ -39,6 +36,9 @@ pub(crate) struct Props {
     /// The subject of the open card.
     pub(crate) selection: Option<Selection>,
     pub(crate) may: Permissions,
+    /// Whether the reader can choose what the stage shows.
+    pub(crate) has_views: bool,
+    pub(crate) lower_view: Option<LowerView>,
     pub(crate) send: Callback<UserAction>,
 }
 
@@ -50,16 +50,9 @@ pub(crate) struct WhyChunk {
 static PANEL: WhyChunk = WhyChunk {
     view: |page| {
         add_styles_and_texts();
-        // The explanation can change while the run stands still, so it is read with the page.
-        let Question { event, asked_at, .. } = page.question;
-        let explanation = page.lab.read_displayed(|session, display| {
-            why::explanation_of(
-                session,
-                display,
-                if session.timeline().event_count() == asked_at { event } else { None },
-            )
-        });
-        html! { <WhyPanel {page} {explanation} /> }
+        // The subject can change while the run stands still, so it is read with the page.
+        let subject = std::rc::Rc::new(subject::of(&page));
+        html! { <WhyPanel {page} {subject} /> }
     },
 };
 

@@ -1,39 +1,45 @@
-//! The two halves of the panel, and when they are drawn again.
+//! The question, the causes and the rule, and when they are drawn again.
 
 use super::Props;
 use super::cause_chain::CauseChain;
 use super::rule::Rule;
+use super::subject::{self, ShownRule};
 use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::{Selection, UserAction};
 use crate::base::words;
 use crate::diagram::hit_test::{mark_at, shapes_of};
 use crate::diagram::painter::lower_views::{paint_selected, paint_shapes};
 use crate::diagram::pointer_place::pointer_place;
-use crate::stage::facts;
+use crate::stage::handling::view_menu;
 use crate::state::lab_handle::ViewVersion;
 use crate::views::element_size::use_size;
 use crate::widgets::icons::{Icon, icon};
-use faultline_explain::why::{self, Algorithm, SequenceDiagram};
-use faultline_picture::{Explanation, FONT_FAMILY, Point, Shape, Subject};
+use faultline_explain::why::{self, SequenceDiagram};
+use faultline_picture::{FONT_FAMILY, Point, Shape, Subject};
 use faultline_session::describe;
+use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
 /// The space that stays in sight around a text of the diagram, in pixels.
 const MARGIN: f32 = 8.0;
+/// The space above the first lane of a band, for its labels and for a glimpse of the band before.
+const HEADROOM: f32 = 30.0;
+/// A diagram of this height is shown whole.
+const WHOLE_HEIGHT_MAX: f32 = 230.0;
 /// How far from an arrow a click still hits it.
 const REACH: f32 = 16.0;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct PanelProps {
     pub(super) page: Props,
-    pub(super) explanation: Explanation,
+    pub(super) subject: Rc<why::Subject>,
 }
 
 #[component]
-pub(super) fn WhyPanel(PanelProps { page, explanation }: &PanelProps) -> Html {
+pub(super) fn WhyPanel(PanelProps { page, subject }: &PanelProps) -> Html {
     let Props { lab, view_version, may, send, .. } = page;
-    let (panel, surface) = (use_focus_while_open(), use_node_ref());
+    let (panel, surface, body) = (use_focus_while_open(), use_node_ref(), use_node_ref());
     let shows_list = use_state_eq(|| false);
     // While the run plays, a diagram whose messages have all ended stays as it is.
     let finished = use_mut_ref(|| None::<ViewVersion>);
@@ -41,74 +47,94 @@ pub(super) fn WhyPanel(PanelProps { page, explanation }: &PanelProps) -> Html {
         kept.epoch == view_version.epoch && lab.read(|session| session.playback().playing())
     });
     let version = kept.unwrap_or(*view_version);
-    let size = use_size(&surface);
-    let drawn = use_memo((explanation.clone(), version, page.selection, size), |(.., size)| {
+    let (size, explanation) = (use_size(&surface), &subject.explanation);
+    let drawn = use_memo((subject.clone(), version, page.selection, size), |(.., size)| {
         let diagram = lab.read(|session| why::sequence_diagram(session, explanation, *size));
-        let is_finished = !diagram.messages.is_empty() && !diagram.has_messages_in_flight;
-        *finished.borrow_mut() = is_finished.then_some(version);
+        let has_chain = !diagram.messages.is_empty();
+        *finished.borrow_mut() = (has_chain && !diagram.has_messages_in_flight).then_some(version);
         let event = explanation.events.first().or(diagram.events.last()).copied();
-        (view_diagram(page, &diagram), event, hidden_below(&diagram, size.y))
+        (has_chain.then(|| view_diagram(page, &diagram)), event, window_on(&diagram))
     });
-    let algorithm =
-        use_memo((explanation.clone(), version, page.question), |_| rule_of(page, explanation));
-    let (diagram, event, below) = (*drawn).clone();
-    let causes = html! { <CauseChain lab={lab.clone()} {version} {event} send={send.clone()} /> };
-    let has_toggle = algorithm.is_some() && event.is_some();
-    let is_list = has_toggle && *shows_list;
-    use_effect_with((surface.clone(), event, below, is_list), move |(surface, ..)| {
+    let rule = use_memo((subject.clone(), version, page.question.clone()), |_| {
+        subject::rule(page, subject)
+    });
+    let (diagram, event, Window { height, below }) = (*drawn).clone();
+    let list = html! {
+        <CauseChain lab={lab.clone()} {version} {event} subject={subject.clone()}
+            send={send.clone()} />
+    };
+    let (has_chain, has_rule) = (diagram.is_some(), rule.is_some());
+    let is_list = has_chain && has_rule && *shows_list;
+    use_effect_with((body.clone(), event, below, height, is_list), move |(body, ..)| {
+        let Some(body) = body.cast::<web_sys::HtmlElement>() else { return };
+        // Fails for no such property.
+        let _ = body.style().set_property("--window", &format!("{height}px"));
         // The body of a diagram scrolls from its end.
-        let body = surface.get().and_then(|surface| surface.parent_element());
-        body.inspect(|body| body.set_scroll_top(-below.unwrap_or(0)));
+        body.set_scroll_top(-below);
+    });
+    use_effect_with((panel.clone(), page.question.clone()), |(panel, _)| {
+        let tab = panel.get().and_then(|panel| panel.parent_element());
+        tab.inspect(|tab| tab.set_scroll_top(0));
     });
     let onclick = move |_: MouseEvent| shows_list.set(!is_list);
+    let causes = html! {
+        <div key="causes" class="why-half why-causes" hidden={!has_chain}>
+            <div class="why-surface" ref={surface}></div>
+            <div class="why-body" role="group" aria-label={words::plain("page-why-how")}
+                tabindex="0" ref={body}>
+                { if is_list { Some(list.clone()) } else { diagram } }
+            </div>
+            <div class="why-footer">
+                <button type="button" class="why-link" hidden={!has_rule} {onclick}
+                    aria-pressed={is_list.to_string()}>
+                    { words::plain("page-why-causes") }
+                </button>
+                { page.has_views.then(|| view_sequence_link(page)) }
+            </div>
+        </div>
+    };
+    let is_rule_first = rule.as_ref().as_ref().is_some_and(|rule| rule.is_first);
+    let rule = match (*rule).clone() {
+        Some(ShownRule { algorithm, is_ahead, .. }) => html! {
+            <Rule key="rule" lab={lab.clone()} {algorithm} {is_ahead} may={*may}
+                send={send.clone()} />
+        },
+        None => html! {
+            <div key="list" class="why-half" hidden={event.is_none()}>
+                <h3>{ words::plain("page-why-causes") }</h3>
+                <div class="why-body">{ list }</div>
+            </div>
+        },
+    };
     html! {
-        <section class="why" aria-label={words::plain("page-why")} ref={panel}
-            tabindex="-1">
-            <button type="button" class="why-back"
-                onclick={send.reform(|_: MouseEvent| UserAction::Explain(None))}>
-                { icon(Icon::Chevron) }{ words::plain("page-why-close") }
-            </button>
-            <div class={classes!("why-halves", page.question.card.map(|_| "for-rule"))}>
-                <div class="why-half">
-                    <div class="why-heading">
-                        <h2 id="why-how">{ words::plain("page-why-how") }</h2>
-                        <button type="button" class="why-link" hidden={!has_toggle} {onclick}
-                            aria-pressed={is_list.to_string()}>
-                            { words::plain("page-why-causes") }
-                        </button>
-                    </div>
-                    <div class="why-body" role="group" aria-labelledby="why-how" tabindex="0">
-                        <div class="why-surface" ref={surface}></div>
-                        { if is_list { causes.clone() } else { diagram } }
-                    </div>
-                </div>
-                if let Some((algorithm, is_ahead)) = (*algorithm).clone() {
-                    <Rule lab={lab.clone()} {algorithm} {is_ahead} may={*may}
-                        send={send.clone()} />
-                } else {
-                    <div class="why-half">
-                        <div class="why-heading"><h2>{ words::plain("page-why-causes") }</h2></div>
-                        <div class="why-body">{ causes }</div>
-                    </div>
-                }
+        <section class="why" aria-label={words::plain("page-why")} ref={panel} tabindex="-1"
+            aria-describedby="why-question">
+            <div class="why-question">
+                <button type="button" class="why-back" aria-label={words::plain("page-why-close")}
+                    title={words::plain("page-why-close")}
+                    onclick={send.reform(|_: MouseEvent| UserAction::Explain(None))}>
+                    { icon(Icon::Chevron) }
+                </button>
+                <h2 id="why-question">{ subject::question(subject) }</h2>
+            </div>
+            <p class="why-reason" hidden={subject.reason.is_empty()}>{ &subject.reason }</p>
+            <div class="why-halves">
+                { for if is_rule_first { [rule, causes] } else { [causes, rule] } }
             </div>
         </section>
     }
 }
 
-/// The pseudocode, and whether its marked lines are yet to be applied.
-fn rule_of(page: &Props, explanation: &Explanation) -> Option<(Algorithm, bool)> {
-    page.lab.read_displayed(|session, display| {
-        if let Some(subject) = page.question.card
-            && session.timeline().event_count() == page.question.asked_at
-            && let Some(verdict) =
-                facts::card(session, display, subject).and_then(|card| card.verdict)
-            && let Some(rule) = verdict.rule
-        {
-            return Some((rule, verdict.event.is_none()));
-        }
-        Some((why::algorithm_of(session, explanation)?, false))
-    })
+/// Shows the view *Sequence* on the stage, or the usual picture again.
+fn view_sequence_link(Props { lab, lower_view, send, .. }: &Props) -> Html {
+    let is_shown = view_menu::shows_sequence(lab, *lower_view);
+    let (lab, send) = (lab.clone(), send.clone());
+    let onclick = move |_: MouseEvent| view_menu::show_sequence(&lab, &send, !is_shown);
+    html! {
+        <button type="button" class="why-link" aria-pressed={is_shown.to_string()} {onclick}>
+            { words::plain("page-why-sequence") }
+        </button>
+    }
 }
 
 /// The focus moves to the element, and back to where it was when the element goes.
@@ -128,9 +154,24 @@ fn use_focus_while_open() -> NodeRef {
     element
 }
 
-/// How much of a diagram has to be below a window of this height, so that the window shows the band
-/// of the explained event. `None` if the end of the diagram shows that event.
-fn hidden_below(diagram: &SequenceDiagram, height: f32) -> Option<i32> {
+/// The part of a diagram that is in sight at first, in pixels.
+#[derive(Clone, Copy)]
+struct Window {
+    height: i32,
+    /// How much of the diagram is below it.
+    below: i32,
+}
+
+/// All of a short diagram, and of a long one the band of the explained event with all its lanes.
+fn window_on(diagram: &SequenceDiagram) -> Window {
+    let end = diagram.picture.size.y;
+    let (top, bottom) = main_band(diagram).filter(|_| end > WHOLE_HEIGHT_MAX).unwrap_or((0.0, end));
+    let (top, bottom) = (top.max(0.0), bottom.min(end));
+    Window { height: (bottom - top).ceil() as i32 + 1, below: (end - bottom) as i32 }
+}
+
+/// The top and the bottom of the band with the explained event, or else of the last band.
+fn main_band(diagram: &SequenceDiagram) -> Option<(f32, f32)> {
     let texts = |subject: Subject| {
         let marks = diagram.picture.marks.iter().filter(move |mark| mark.subject == subject);
         marks.flat_map(|mark| &mark.shapes).filter_map(|shape| match shape {
@@ -138,18 +179,19 @@ fn hidden_below(diagram: &SequenceDiagram, height: f32) -> Option<i32> {
             _ => None,
         })
     };
-    let (main, end) = (texts(Subject::Pointer).next()?, diagram.picture.size.y);
-    let last_lane =
-        texts(Subject::InFigure(*diagram.lanes.last()?)).find(|it| it.bottom > main.top)?;
-    let lowest = texts(Subject::Pointer).fold(last_lane.bottom, |low, it| low.max(it.bottom));
-    let bottom = (lowest + MARGIN).min(main.top - MARGIN + height);
-    (main.top < end - height).then_some((end - bottom) as i32)
+    let lane = |node: Option<&_>| node.copied().map(Subject::InFigure).into_iter().flat_map(texts);
+    let (first, last) = (diagram.lanes.first(), diagram.lanes.last());
+    let main = texts(Subject::Pointer).next();
+    let after_main = main.and_then(|main| lane(last).find(|name| name.bottom > main.top));
+    let last_lane = after_main.or_else(|| lane(last).last())?;
+    let first_lane = lane(first).filter(|name| name.top <= last_lane.top).last()?;
+    let top = main.map_or(f32::MAX, |main| main.top - MARGIN).min(first_lane.top - HEADROOM);
+    let bottom = texts(Subject::Pointer).fold(last_lane.bottom, |low, it| low.max(it.bottom));
+    let is_last = lane(last).all(|name| name.top <= last_lane.top);
+    Some((top, if is_last { diagram.picture.size.y } else { bottom + MARGIN }))
 }
 
 fn view_diagram(Props { lab, selection, send, .. }: &Props, diagram: &SequenceDiagram) -> Html {
-    if diagram.picture.marks.is_empty() {
-        return html! { <p class="secondary-text">{ words::plain("page-why-nothing") }</p> };
-    }
     let names = lab.read(|session| describe::node_names(session.timeline()));
     let lanes: Vec<&str> = diagram.lanes.iter().map(|node| names[node.index()].as_str()).collect();
     let label = words::say("page-why-diagram", &[("nodes", lanes.join(", ").into())]);

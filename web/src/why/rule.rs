@@ -50,7 +50,7 @@ pub(super) fn Rule(props: &RuleProps) -> Html {
     let onclick = move |_: MouseEvent| shows_whole.set(!is_whole);
     html! {
         <div class="why-half why-rule">
-            <div class="why-heading"><h2 id="why-rule">{ title }</h2></div>
+            <h3 id="why-rule">{ title }</h3>
             <div class="why-body" role="group" aria-labelledby="why-rule" tabindex="0" ref={body}>
                 <p class="secondary-text" hidden={!is_extension}>
                     { words::plain("page-why-extension") }

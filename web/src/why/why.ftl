@@ -1,6 +1,10 @@
 # The panel that answers “Why?”.
 
 page-why-close = Close “Why?”
+page-why-cause = { $statement } Why?
+page-why-effect = { $statement } What follows from that?
+page-why-wait = { $statement } Why is there no answer?
+page-why-sequence = Show in Sequence
 page-why-how = How it came to this
 page-why-nothing = Nothing has happened yet. Play the run, or make something happen.
 page-why-diagram = A sequence diagram with lanes for { $nodes }. The list of causes describes it.

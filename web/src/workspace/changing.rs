@@ -84,7 +84,7 @@ impl Workspace {
     pub(super) fn begin_session(&mut self, lab: &LabHandle) {
         let visit = &mut self.visits.shown;
         visit.attention = Attention::default();
-        visit.why = visit.why.map(|_| Default::default());
+        visit.why = visit.why.take().map(|_| Default::default());
         self.dialog = Default::default();
         lab.note_change(None);
     }

@@ -42,6 +42,7 @@ impl Workspace {
             | UserAction::Select(Some(_))
             | UserAction::PickTool(Some(_))
             | UserAction::Explain(Some(_))
+            | UserAction::ExplainTopic(_)
             | UserAction::ExplainCurrent => true,
             _ => false,
         };

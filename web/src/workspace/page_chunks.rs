@@ -56,7 +56,7 @@ impl PageChunk {
             UserAction::ShowView(Some(_)) | UserAction::ShowBeside(_) => Some(Self::LowerView),
             UserAction::Explain(Some(_))
             | UserAction::ExplainCurrent
-            | UserAction::ExplainRule(_) => Some(Self::Why),
+            | UserAction::ExplainTopic(_) => Some(Self::Why),
             UserAction::UseStage
             | UserAction::Select(Some(_))
             | UserAction::Say(_)

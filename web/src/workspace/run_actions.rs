@@ -1,7 +1,7 @@
 //! Carries out what the user does to a run of events.
 
 use super::Workspace;
-use crate::actions::user_actions::{LowerView, Tab, UserAction};
+use crate::actions::user_actions::{LowerView, Tab, Topic, UserAction};
 use crate::base::words;
 use crate::browser::full_screen::is_full_screen;
 use crate::chrome::Mode;
@@ -37,9 +37,11 @@ impl Workspace {
             UserAction::PickTool(tool) => self.visits.shown.tool = tool,
             UserAction::Ask(question) => self.ask(question),
             UserAction::Explain(None) => self.visits.shown.why = None,
-            UserAction::Explain(event) => self.ask_why(lab, event),
-            UserAction::ExplainCurrent => self.ask_why(lab, None),
-            UserAction::ExplainRule(event) => self.ask_for_rule(lab, event),
+            UserAction::Explain(Some(event)) => self.ask_why(lab, Topic::Event(event)),
+            UserAction::ExplainCurrent => {
+                self.ask_why(lab, self.selection().map_or(Topic::Current, Topic::Card));
+            }
+            UserAction::ExplainTopic(topic) => self.ask_why(lab, topic),
             UserAction::PlayInstead(scenario) => self.play_instead(lab, *scenario),
             UserAction::Set(setting, value) => self.set(lab, setting, value),
             UserAction::Change(change) => self.change(lab, change),

@@ -61,7 +61,6 @@ impl Workspace {
             | UserAction::ShowOpening(_)
             | Do(Command::Pause)
             | UserAction::ExplainCurrent
-            | UserAction::ExplainRule(_)
             | Escape => {}
             // The reader may watch the state of a node from step to step.
             Do(

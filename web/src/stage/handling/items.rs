@@ -2,7 +2,7 @@
 
 use super::offers;
 use crate::actions::allowed::{Inspection, Offer};
-use crate::actions::user_actions::{Dialog, Selection, UserAction};
+use crate::actions::user_actions::{Dialog, Selection, Topic, UserAction};
 use crate::base::words;
 use crate::stage::Props;
 use crate::widgets::icons::Icon;
@@ -30,24 +30,26 @@ pub(super) struct Item {
     pub(super) choice: Choice,
 }
 
-/// The items of the row, and those under *More*. `event` is what *Why?* explains.
+/// The items of the row, and those under *More*.
 pub(super) fn arrange(
     stage: &Props,
     subject: Selection,
     [usual, others]: [Vec<Offer>; 2],
     knobs: &[KnobOffer],
-    event: Option<u32>,
 ) -> [Vec<Item>; 2] {
     let mut items = with_knobs(stage, usual, knobs);
     let shown = if items.is_empty() { ACTIONS_MAX } else { items.len().min(ACTIONS_MAX) };
     items.extend(others.into_iter().map(item_of));
     let changes = items.len();
-    items.extend(further_items(stage, subject, event));
+    items.extend(further_items(stage, subject));
     if subject.is_only_read() {
         // Those of a past message are only about its link.
         items.rotate_left(changes);
     }
-    let more = items.split_off(if items.len() <= ACTIONS_MAX { items.len() } else { shown });
+    // *Why?* alone does not push the actions of a link out of the row.
+    let fitting =
+        ACTIONS_MAX + usize::from(matches!(subject, Selection::Link(..)) && changes < items.len());
+    let more = items.split_off(if items.len() <= fitting { items.len() } else { shown });
     [items, more]
 }
 
@@ -88,32 +90,26 @@ fn item_of(offer: Offer) -> Item {
 }
 
 /// The items that do not change the run by themselves.
-fn further_items(stage: &Props, subject: Selection, event: Option<u32>) -> Vec<Item> {
+fn further_items(stage: &Props, subject: Selection) -> Vec<Item> {
     let (allowed, mut items) = (&stage.allowed, Vec::new());
     let mut add = |id, choice| items.push(Item { label: words::plain(id), icon: None, choice });
     let send = |action| Choice::Send(vec![action]);
-    match subject {
-        Selection::Node(node) => {
-            if stage.writes_lines() {
-                add("page-script-rename", send(UserAction::Rename(node)));
-            }
-            if allowed.permits.is_none()
-                && stage.lab.read(|session| damage_form::can_damage(session, node))
-            {
-                add("page-damage", send(UserAction::ShowDialog(Some(Dialog::Damage(node)))));
-            }
-            if super::aim::can_catch(stage) && !allowed.is_invited {
-                add("page-actions-catch", Choice::Catch(node));
-            }
+    if let Selection::Node(node) = subject {
+        if stage.writes_lines() {
+            add("page-script-rename", send(UserAction::Rename(node)));
         }
-        Selection::Message(_) | Selection::Sent(_) | Selection::Client(_) => {}
-        Selection::Centre(_) | Selection::Link(..) => return items,
+        if allowed.permits.is_none()
+            && stage.lab.read(|session| damage_form::can_damage(session, node))
+        {
+            add("page-damage", send(UserAction::ShowDialog(Some(Dialog::Damage(node)))));
+        }
+        if super::aim::can_catch(stage) && !allowed.is_invited {
+            add("page-actions-catch", Choice::Catch(node));
+        }
     }
-    if allowed.inspection >= Inspection::Causes && event.is_some() {
-        add("page-why", send(UserAction::Explain(event)));
-    }
-    // Keys reach messages and clients only through these items.
     if allowed.inspection >= Inspection::Causes {
+        add("page-why", send(UserAction::ExplainTopic(Topic::Card(subject))));
+        // Keys reach messages and clients only through these items.
         for (id, neighbour) in neighbours(stage, subject) {
             add(id, send(UserAction::Select(Some(neighbour))));
         }

@@ -48,21 +48,18 @@ impl Menu {
     pub(super) fn view(&self, ctx: &Context<Handling>) -> Html {
         let stage = &ctx.props().stage;
         let content = stage.menu.and_then(|subject| Some((subject, offers::of(stage, subject)?)));
-        let Some((subject, Offers { title, rows, usual, mut others, on_messages, event })) =
-            content
+        let Some((subject, Offers { title, rows, usual, mut others, on_messages })) = content
         else {
             return Html::default();
         };
         others.extend(on_messages);
         let has_hint = !subject.is_only_read() && usual.is_empty() && others.is_empty();
         let card = self.facts.card.as_ref();
-        let event = card.and_then(|card| card.verdict.as_ref()?.event).or(event);
         let title = match card {
             Some(card) if !matches!(subject, Selection::Node(_)) => card.title.clone(),
             _ => title,
         };
-        let [items, more] =
-            items::arrange(stage, subject, [usual, others], &self.facts.knobs, event);
+        let [items, more] = items::arrange(stage, subject, [usual, others], &self.facts.knobs);
         let button = |Item { label, icon: sign, choice }| {
             let onclick = ctx.link().callback(move |_| Msg::Choose(choice.clone()));
             html! { <button type="button" {onclick}>{ sign.map(icon) }{ label }</button> }

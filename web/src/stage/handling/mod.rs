@@ -32,7 +32,7 @@ mod shown_facts;
 mod sides;
 mod strokes;
 mod tooltip;
-mod view_menu;
+pub(crate) mod view_menu;
 mod zoom;
 
 use crate::actions::user_actions::{Selection, UserAction};

@@ -28,8 +28,6 @@ pub(super) struct Offers {
     pub(super) others: Vec<Offer>,
     /// What a story invites the reader to do to the messages that are on their way there.
     pub(super) on_messages: Vec<Offer>,
-    /// The event that *Why?* explains.
-    pub(super) event: Option<u32>,
 }
 
 /// `None` if the subject is not in the run at this moment.
@@ -146,7 +144,7 @@ fn of_node(stage: &Props, node: NodeId) -> Option<Offers> {
     }
     let mut panel = stage.lab.read(|session| describe::node_panel(session.timeline(), node))?;
     stage.lab.read(|session| narrow_actions(session, node, &mut panel.actions));
-    let mut offers = Offers { title: panel.title, event: panel.last_event, ..Offers::default() };
+    let mut offers = Offers { title: panel.title, ..Offers::default() };
     let mut is_running = true;
     for offer in panel.actions.into_iter().map(from_action) {
         match (&offer.input, &stage.node_offers) {
@@ -196,27 +194,23 @@ pub(super) fn ends_of(lab: &LabHandle, subject: Selection) -> Option<[NodeId; 2]
 }
 
 fn of_client(lab: &LabHandle, id: ClientId) -> Option<Offers> {
-    let client = lab
-        .read(|session| describe::clients(session.timeline()))
-        .into_iter()
-        .find(|client| client.id == id)?;
+    let clients = lab.read(|session| describe::clients(session.timeline()));
     let title = words::plain("page-card-client");
-    Some(Offers { title, event: Some(client.request), ..Offers::default() })
+    clients.iter().any(|client| client.id == id).then(|| Offers { title, ..Offers::default() })
 }
 
 fn of_past_message(lab: &LabHandle, event: u32) -> Option<Offers> {
     let [from, to] = ends_of(lab, Selection::Sent(event))?;
     let title = [from, to].map(|node| lab.names().of(node)).join(" → ");
     let others = if from == to { Vec::new() } else { of_link(lab, from, to).usual };
-    Some(Offers { title, others, event: Some(event), ..Offers::default() })
+    Some(Offers { title, others, ..Offers::default() })
 }
 
 fn of_message(lab: &LabHandle, id: MessageId) -> Option<Offers> {
     let panel = lab.read(|session| describe::message_panel(session.timeline(), &id))?;
     let is_usual = |offer: &Offer| !matches!(offer.input, Input::Duplicate { .. });
     let (usual, others) = panel.actions.into_iter().map(from_action).partition(is_usual);
-    let mut offers =
-        Offers { title: panel.title, usual, others, event: panel.sent_by, ..Offers::default() };
+    let mut offers = Offers { title: panel.title, usual, others, ..Offers::default() };
     let delay = Input::Delay { message: id, by_us: LONG_DELAY_US };
     offers.others.insert(0, Offer::new(words::plain("page-message-long-delay"), delay));
     // A click that was meant for a busy link often hits a message.

@@ -4,7 +4,7 @@
 
 use super::{Handling, Msg};
 use crate::actions::allowed::Inspection;
-use crate::actions::user_actions::{Selection, UserAction};
+use crate::actions::user_actions::{Selection, Topic, UserAction};
 use crate::base::words;
 use crate::browser::run_chunks::load_protocol;
 use crate::stage::Props;
@@ -98,7 +98,8 @@ impl ShownFacts {
 
 fn view_verdict(stage: &Props, verdict: &Verdict) -> Html {
     let event = verdict.event;
-    let onclick = stage.send.reform(move |_| UserAction::ExplainRule(event));
+    let topic = stage.menu.map_or(Topic::Current, |card| Topic::Verdict(card, event));
+    let onclick = stage.send.reform(move |_| UserAction::ExplainTopic(topic.clone()));
     html! {
         <p class="card-verdict">
             <b>{ &verdict.headline }</b>{ [" ", &verdict.reason, " "].concat() }

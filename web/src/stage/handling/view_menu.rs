@@ -44,10 +44,8 @@ fn views(stage: &Props) -> [Vec<(View, String)>; 2] {
             true => Some(named(View::Picture(LOGS_VIEW), "page-logs")),
             false => second(LowerView::Logs, "page-view-state", kind == RunKind::Library),
         },
-        match pictures.len() > 1 {
-            true => Some(named(View::Picture(SEQUENCE_VIEW), "page-view-sequence")),
-            false => second(LowerView::SpaceTime, "page-view-sequence", true),
-        },
+        Some(named(sequence_view(&stage.lab), "page-view-sequence"))
+            .filter(|(view, _)| has_second || matches!(view, View::Picture(_))),
         second(LowerView::Chart, "page-chart", is_simulated),
     ];
     // Each is left out where a picture or *Compare* has the same.
@@ -63,6 +61,30 @@ fn views(stage: &Props) -> [Vec<(View, String)>; 2] {
     let own = pictures.iter().skip(1).filter(|(id, _)| *id != LOGS_VIEW);
     let own = own.map(|(id, name)| (View::Picture(id), name.clone()));
     [main.into_iter().flatten().collect(), own.chain(others.into_iter().flatten()).collect()]
+}
+
+/// What *Sequence* is in this run.
+fn sequence_view(lab: &LabHandle) -> View {
+    let has_pictures = lab.read(|session| describe::views(session.timeline())).len() > 1;
+    if has_pictures { View::Picture(SEQUENCE_VIEW) } else { View::Second(LowerView::SpaceTime) }
+}
+
+/// Whether the stage shows *Sequence*.
+pub(crate) fn shows_sequence(lab: &LabHandle, second: Option<LowerView>) -> bool {
+    match second {
+        Some(second) => sequence_view(lab) == View::Second(second),
+        None => lab.read(|session| session.story().view_id() == SEQUENCE_VIEW),
+    }
+}
+
+/// Shows *Sequence*, or else the usual picture.
+pub(crate) fn show_sequence(lab: &LabHandle, send: &Callback<UserAction>, is_wanted: bool) {
+    match sequence_view(lab) {
+        View::Second(second) => send.emit(UserAction::ShowView(is_wanted.then_some(second))),
+        View::Picture(id) => {
+            spawn_local(show(lab.clone(), send.clone(), if is_wanted { id } else { "" }));
+        }
+    }
 }
 
 /// Whether *Compare* is offered.

@@ -69,7 +69,7 @@ impl Tab {
     fn shown(&self) -> impl PartialEq + use<> {
         let Visit { run, mode, origin, sheet, view, tool, why, attention, .. } = &self.visits.shown;
         let run = (run.fragment(), run.can_undo());
-        (run, mode.clone(), origin.clone(), *sheet, *view, *tool, *why, attention.clone())
+        (run, mode.clone(), origin.clone(), *sheet, *view, *tool, why.clone(), attention.clone())
     }
 }
 
