@@ -250,9 +250,9 @@ export class PageUser {
 
   /** Shows Raft with more rows and with a figure, as many stories are shown. */
   async showServersAndLogs() {
-    await this.chooseView("Logs");
+    await this.chooseView("Servers and logs");
     // The graph, which has a figure too, stays until the code of this view has arrived.
-    await this.scope.getByLabel("View: Logs").waitFor();
+    await this.scope.getByLabel("View: Servers and logs").waitFor();
     await this.scope.locator(".picture .figure").first().waitFor({ state: "attached" });
     await this.waitUntilStill();
   }
