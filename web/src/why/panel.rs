@@ -26,7 +26,7 @@ const MARGIN: f32 = 8.0;
 /// The space above the first lane of a band, for its labels and for a glimpse of the band before.
 const HEADROOM: f32 = 30.0;
 /// A diagram of this height is shown whole.
-const WHOLE_HEIGHT_MAX: f32 = 230.0;
+const WHOLE_HEIGHT_MAX: f32 = 215.0;
 /// How far from an arrow a click still hits it.
 const REACH: f32 = 16.0;
 
