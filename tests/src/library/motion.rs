@@ -9,10 +9,11 @@ use crate::support::random_commands::{apply, open, random_input, sandbox};
 use faultline_explain::playground::{self, Follower};
 use faultline_kernel::{KeyedRng, NodeId, RngPurpose};
 use faultline_picture::animation::{Animator, SPEED_MAX, Whereabouts, whereabouts};
-use faultline_picture::{Picture, Point, Subject, partition};
+use faultline_picture::{Picture, Point, Shape, Subject, partition};
 use faultline_scenario::{Input, Scenario, protocols};
 use faultline_session::picture::Figures;
 use faultline_session::{Command, DisplayState, Session, describe};
+use std::collections::BTreeMap;
 
 const FRAME_SECONDS: f32 = 0.06;
 /// How many frames follow each action, and how many the animator may need to come to rest.
@@ -32,6 +33,8 @@ struct Viewer {
     seen: Vec<Whereabouts>,
     /// How many votes it has seen arrive.
     votes: usize,
+    /// For each row of seats at each node, the number of events when it was last seen.
+    rows_seen: BTreeMap<(NodeId, String), u32>,
     problems: Vec<String>,
 }
 
@@ -40,6 +43,27 @@ fn votes_at(picture: &Picture) -> Vec<NodeId> {
     votes
         .filter_map(|it| if let Subject::Node(node) = it.subject { Some(node) } else { None })
         .collect()
+}
+
+/// The rows of seats by node and name, such as "commits", each with the number of its votes.
+fn seat_rows(picture: &Picture) -> BTreeMap<(NodeId, String), usize> {
+    let mut rows = Vec::new();
+    for mark in &picture.marks {
+        for shape in &mark.shapes {
+            if let (Subject::Node(node), Shape::Text(rect, text, ..)) = (mark.subject, shape)
+                && let Some((name, _)) = text.split_once(", ").filter(|it| it.1.ends_with("needed"))
+            {
+                rows.push(((node, name.to_owned()), rect.top, 0));
+            }
+        }
+    }
+    for vote in whereabouts(picture).iter().filter(|it| it.is_vote) {
+        let is_above = |node, top| vote.subject == Subject::Node(node) && top < vote.place.y;
+        if let Some((.., votes)) = rows.iter_mut().rfind(|it| is_above(it.0.0, it.1)) {
+            *votes += 1;
+        }
+    }
+    rows.into_iter().map(|(row, _, votes)| (row, votes)).collect()
 }
 
 impl Viewer {
@@ -52,6 +76,7 @@ impl Viewer {
             animator: Animator::default(),
             seen: Vec::new(),
             votes: 0,
+            rows_seen: BTreeMap::new(),
             problems: Vec::new(),
         };
         viewer.look();
@@ -138,9 +163,29 @@ impl Viewer {
         }
     }
 
-    /// No more seats fill in a frame than other nodes' messages have reached their node in it. A
-    /// step may also reveal a row, whose votes have arrived at any earlier time.
+    /// The votes in the rows that have just appeared which had arrived before the frame. A replica
+    /// of PBFT keeps a commit that overtakes a prepare, and has seats for it only once it is
+    /// prepared. Only messages that the row is named after count, since it was last seen.
+    fn early_votes(&mut self, before: &Picture, first_event: u32) -> Vec<NodeId> {
+        let before = seat_rows(before);
+        self.rows_seen.extend(before.keys().map(|row| (row.clone(), first_event)));
+        let mut early = Vec::new();
+        for (row, votes) in seat_rows(&self.still) {
+            let (node, arrival) = (row.0, format!(" receives a {} ", row.1.trim_end_matches('s')));
+            let since = self.rows_seen.get(&row).copied().unwrap_or(0);
+            let events = describe::events(self.session.timeline(), since..first_event);
+            let kept =
+                events.iter().filter(|it| it.node == Some(node) && it.text.contains(&arrival));
+            early.extend(kept.take(votes).map(|_| node));
+        }
+        early
+    }
+
+    /// No more seats fill in a frame than other nodes' messages have reached their node in it, or
+    /// have waited for their row. A step may also reveal a row, whose votes have arrived at any
+    /// earlier time.
     fn check_votes(&mut self, before: &Picture, first_event: u32) {
+        let early = self.early_votes(before, first_event);
         let [before, now] = [before, &self.still].map(votes_at);
         let count = |all: &[NodeId], node| all.iter().filter(|it| **it == node).count();
         let events = self.session.timeline().moment().events;
@@ -152,7 +197,7 @@ impl Viewer {
             );
             let arrivals =
                 rows.iter().filter(|row| row.node == Some(node) && row.text.contains(" receives "));
-            if arrivals.count() < count(&now, node) - count(&before, node) {
+            if arrivals.count() + count(&early, node) < count(&now, node) - count(&before, node) {
                 self.problems.push(format!(
                     "a seat of {node} fills after {:?}",
                     Vec::from_iter(rows.iter().map(|it| &it.text))
