@@ -1,15 +1,17 @@
 //! The picture of every step of every story can be read, on a laptop, in a frame and on a phone.
 
-use crate::parallel::on_all_cores;
+use crate::parallel::{for_each_on_all_cores, on_all_cores};
 use crate::support::library_scenarios::{scenarios, without_steps};
 use crate::support::random_commands::{apply, open};
 use faultline_kernel::{NodeId, Time};
-use faultline_picture::{Colour, Mark, Paint, Picture, Point, Rect, Shape, Subject};
+use faultline_picture::{Colour, Mark, Paint, Part, Picture, Point, Rect, Shape, Subject};
 use faultline_scenario::{Pointer, Scenario, words};
 use faultline_session::{Command, DisplayState, Session, describe};
 
 const LAPTOP: Point = Point::new(900.0, 520.0);
 pub(super) const STAGES: [Point; 3] = [LAPTOP, Point::new(660.0, 400.0), Point::new(390.0, 480.0)];
+/// The stage of a phone of 390 × 664 pixels.
+const LOW_PHONE: Point = Point::new(390.0, 350.0);
 const TEXT_SIZE_MIN: f32 = 12.0;
 const MANY_NODES: usize = 20;
 
@@ -294,6 +296,41 @@ fn the_picture_of_every_step_can_be_read_in_three_sizes() {
     });
     assert!(stories.iter().any(|(_, scenario)| !scenario.steps.is_empty()));
     assert!(flaws.iter().all(Vec::is_empty), "{}", flaws.concat().join("\n"));
+}
+
+/// The first step of a story that lacks a figure which its view or its pointers ask for, or has
+/// it at the cost of a text that cannot be read.
+fn lost_figure(id: &str, scenario: &Scenario) -> Option<String> {
+    let pointers = (0..scenario.steps.len()).filter_map(|step| scenario.pointer(step));
+    let is_pointed_at = pointers.flat_map(Pointer::targets).any(|it| it.part == Part::Figure(None));
+    let mut session = open(scenario);
+    session.tell_story();
+    stops(scenario).into_iter().find_map(|(time, _)| {
+        go_to(&mut session, time);
+        if session.story().view_id().is_empty() && !is_pointed_at {
+            return None;
+        }
+        let picture = describe::picture(&session, LOW_PHONE);
+        let is_lost = picture.left_out.contains(&words::plain("picture-figure"));
+        let flaw = match picture.is_cramped {
+            true => text_flaws(&picture).pop(),
+            false => is_lost.then(|| "the figure is left out".to_owned()),
+        };
+        flaw.map(|flaw| format!("{id} at {time}: {flaw}"))
+    })
+}
+
+#[test]
+#[cfg(not(feature = "selection"))]
+fn a_phone_shows_the_figure_that_a_story_or_a_tour_asks_for_at_every_step() {
+    use super::tours::{scripts, tours};
+    let mut stories = scenarios();
+    for tour in tours() {
+        stories.extend(scripts(&tour).into_iter().map(|it| (format!("{tour}: {}", it.title), it)));
+    }
+    let lost = for_each_on_all_cores(&stories, |(id, scenario)| lost_figure(id, scenario));
+    let lost = Vec::from_iter(lost.into_iter().flatten());
+    assert!(lost.is_empty(), "{} of {}:\n{}", lost.len(), stories.len(), lost.join("\n"));
 }
 
 /// The picture of a story of the library on a laptop.

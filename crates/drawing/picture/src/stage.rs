@@ -134,18 +134,22 @@ fn compose(
         true => figure::alone::draw(canvas, run, figure, area),
         false => figure.draw_alone(canvas, run, area),
     });
-    if let Some(FigureStage { nodes, is_complete, violation_at }) = stage {
-        let (figure, scope) = (
-            first..canvas.picture.marks.len(),
-            if is_complete { Scope::Network } else { Scope::Nodes },
-        );
-        let places = Placement::in_figure(run, nodes, !is_complete);
-        return (places, Composition { figure, scope, violation_at });
+    if let Some(stage) = stage {
+        return whole_stage(run, stage, first..canvas.picture.marks.len());
     }
-    let is_optional = declared.figure.is_some_and(|figure| !figure.is_asked_for);
+    let is_optional = declared.figure.is_some_and(|figure| figure.is_optional);
+    let is_asked_for = declared.figure.is_some_and(|figure| figure.is_asked_for);
     // Without a count of its own, the graph has that line for the counts of a partition.
     let has_line = declared.is_usual_view && run.illustration.tally.is_none();
     let plan = Plan::of(declared);
+    // If there is no space for both, the graph gives way to a figure that is asked for.
+    if let Some(figure) = figure.filter(|_| is_asked_for && plan.figure.is_none())
+        && let Some(stage) = figure::alone::draw(canvas, run, figure, area)
+    {
+        canvas.picture.is_cramped = true;
+        return whole_stage(run, stage, first..canvas.picture.marks.len());
+    }
+    canvas.picture.is_cramped = plan.figure.is_some_and(|space| space.is_cramped);
     legend::draw(canvas, run, graph, plan.legend);
     let first = canvas.picture.marks.len();
     match (figure, plan.figure, plan.columns) {
@@ -159,6 +163,16 @@ fn compose(
     let figure = first..canvas.picture.marks.len();
     let places = plan.places.at(run, has_line);
     (places, Composition { figure, scope: Scope::Nothing, violation_at: None })
+}
+
+/// The places and the composition of a figure that has drawn these marks as the whole stage.
+fn whole_stage(
+    run: &ShownRun<'_>,
+    FigureStage { nodes, is_complete, violation_at }: FigureStage,
+    figure: Range<usize>,
+) -> (Placement, Composition) {
+    let scope = if is_complete { Scope::Network } else { Scope::Nodes };
+    (Placement::in_figure(run, nodes, !is_complete), Composition { figure, scope, violation_at })
 }
 
 /// Draws a figure beside or below the graph. One that outgrows its `bounds`, as a tree with many

@@ -18,6 +18,8 @@ pub struct Picture {
     pub marks: Vec<Mark>,
     /// The texts for which there was no space. A text is drawn whole or not at all.
     pub left_out: Vec<String>,
+    /// Whether the figure is only there because it was asked for, and leaves the nodes too little.
+    pub is_cramped: bool,
     /// Whether each node stands at the start of a lane, which is that node all along.
     pub has_lanes: bool,
     /// The nodes of each side of a partition in the graph, and the rectangle around its area.

@@ -10,9 +10,9 @@ use crate::base::canvas::{Align, Canvas, PILL_HEIGHT};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect};
 use crate::base::shapes::{Colour, Paint, Shape, Subject};
-use crate::graph::arrangement::{Arrangement, NodeShape};
+use crate::graph::arrangement::{Arrangement, NodeShape, OFF_STAGE};
 use crate::graph::node::{self, Frame};
-use crate::input::scene::Condition;
+use crate::input::scene::{Condition, SceneNode};
 use crate::input::shown_run::ShownRun;
 use crate::input::target::Part;
 
@@ -22,19 +22,18 @@ const FONT_SIZE: f32 = 12.0;
 /// The places of the names, in rows from the bottom up.
 fn outlines(run: &ShownRun<'_>, area: Rect) -> Vec<Rect> {
     let mut corner = Point::new(area.left, area.bottom - PILL_HEIGHT);
-    let place = |size: Point| {
+    let mut place = |size: Point| {
         if corner.x + size.x > area.right {
             corner = Point::new(area.left, corner.y - PILL_HEIGHT - GAP);
         }
         corner.x += size.x + GAP;
         Rect::at(corner - Point::new(size.x + GAP, 0.0), size)
     };
-    run.scene
-        .nodes
-        .iter()
-        .map(|it| Point::new(node::name_tag_size(run, it, FONT_SIZE).x, PILL_HEIGHT))
-        .map(place)
-        .collect()
+    let outline = |node: &SceneNode| match run.is_absent(node.id) {
+        true => Rect::of(OFF_STAGE),
+        false => place(Point::new(node::name_tag_size(run, node, FONT_SIZE).x, PILL_HEIGHT)),
+    };
+    run.scene.nodes.iter().map(outline).collect()
 }
 
 /// A step that is only about the figure has no row of names, unless it sets a task or a node is
@@ -92,10 +91,13 @@ pub(crate) fn draw(
     area: Rect,
 ) -> Option<FigureStage> {
     let outlines = outlines(run, area);
-    let rest = Rect { bottom: outlines.last()?.top - GAP, ..area };
-    if rest.size().y < figure.height_min(run) {
+    let present = || run.scene.nodes.iter().zip(&outlines).filter(|it| !run.is_absent(it.0.id));
+    let last = *present().next_back()?.1;
+    let rest = Rect { bottom: last.top - GAP, ..area };
+    if rest.size().y < figure.height_cramped(run) {
         return None;
     }
+    canvas.picture.is_cramped = rest.size().y < figure.height_min(run);
     let first = canvas.picture.marks.len();
     canvas.begin(Subject::Figure);
     figure.draw(canvas, run, rest);
@@ -105,13 +107,12 @@ pub(crate) fn draw(
         }
     }
     let is_named = has_names(run);
-    let last = *outlines.last()?;
     let free = match is_named {
         true => Rect { left: last.right + 3.0 * GAP, right: area.right, ..last },
         false => Rect { top: last.top, ..area },
     };
     list_faults(canvas, run, free, is_named);
-    for (node, outline) in run.scene.nodes.iter().zip(&outlines) {
+    for (node, outline) in present() {
         if is_named {
             node::draw(canvas, run, node, Frame::Box(*outline, FONT_SIZE));
         } else {

@@ -10,8 +10,13 @@ use crate::input::shown_run::ShownRun;
 
 /// A kind of figure.
 pub trait Drawn {
-    /// The height without which it is not drawn. It changes only when nodes join or leave.
+    /// The height that it needs. That changes only when nodes join or leave.
     fn height_min(&self, run: &ShownRun<'_>) -> f32;
+
+    /// The height with which it can still be read, for a low stage on which it is asked for.
+    fn height_cramped(&self, run: &ShownRun<'_>) -> f32 {
+        self.height_min(run)
+    }
 
     /// Draws it in an area of its own. A mark for `Subject::Figure` has been begun.
     fn draw(&self, canvas: &mut Canvas, run: &ShownRun<'_>, area: Rect);

@@ -33,6 +33,8 @@ const BAND: f32 = 20.0;
 const ROW_MIN: f32 = 22.0;
 const ROW_BEST: f32 = 48.0;
 const ROW_FOR_TWO_LINES: f32 = 39.0;
+/// The height of a row whose cells only just hold their line of text.
+const ROW_CRAMPED: f32 = 20.0;
 /// The gap between cells.
 const GAP: f32 = 4.0;
 const CELL_WIDTH_MIN: f32 = 14.0;
@@ -57,6 +59,10 @@ struct Band {
 impl Drawn for Grid {
     fn height_min(&self, run: &ShownRun<'_>) -> f32 {
         FRAME_HEIGHT + float(rows::order(run, self).len()) * ROW_MIN
+    }
+
+    fn height_cramped(&self, run: &ShownRun<'_>) -> f32 {
+        FRAME_HEIGHT + float(rows::order(run, self).len()) * ROW_CRAMPED
     }
 
     fn draw(&self, canvas: &mut Canvas, run: &ShownRun<'_>, area: Rect) {

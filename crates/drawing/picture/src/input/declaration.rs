@@ -59,10 +59,13 @@ pub(crate) struct NodeNeeds {
 pub(crate) struct FigureNeeds {
     pub(crate) place: FigurePlace,
     pub(crate) height_min: f32,
+    pub(crate) height_cramped: f32,
     pub(crate) is_grid: bool,
     pub(crate) is_chart: bool,
-    /// Whether the view or a step is about it, so that it does not give way to the nodes.
+    /// Whether the view or a step is about it, so that the nodes give way to it on a low stage.
     pub(crate) is_asked_for: bool,
+    /// Whether it gives way to the nodes before they get smaller.
+    pub(crate) is_optional: bool,
 }
 
 impl Declaration {

@@ -95,14 +95,15 @@ fn node_needs(run: &ShownRun<'_>, graph: &Graph) -> NodeNeeds {
 
 fn figure_needs(run: &ShownRun<'_>, graph: &Graph, figure: &dyn Drawn) -> FigureNeeds {
     let mut targets = run.direction.steps.iter().flat_map(|step| &step.targets);
+    let is_asked_for =
+        !run.direction.view.is_empty() || targets.any(|it| it.part == Part::Figure(None));
     FigureNeeds {
         place: run.illustration.figure_place,
         height_min: figure.height_min(run),
+        height_cramped: figure.height_cramped(run),
         is_grid: matches!(run.illustration.figure, Some(Figure::Grid(_))),
         is_chart: matches!(run.illustration.figure, Some(Figure::Chart(_))),
-        is_asked_for: !run.direction.view.is_empty()
-            || graph.figure_has_logs
-            || graph.has_wide_boxes
-            || targets.any(|it| it.part == Part::Figure(None)),
+        is_asked_for,
+        is_optional: !(is_asked_for || graph.figure_has_logs || graph.has_wide_boxes),
     }
 }

@@ -23,6 +23,8 @@ pub(crate) struct FigureSpace {
     pub(crate) line: [Point; 2],
     /// What is left to the nodes.
     pub(super) rest: Rect,
+    /// Whether that is less than they usually keep.
+    pub(crate) is_cramped: bool,
 }
 
 impl FigureSpace {
@@ -49,9 +51,6 @@ impl FigureSpace {
             FigurePlace::Right(percent) => (is_wide, f32::from(percent.min(60)) / 100.0),
             _ => (is_wide, 0.3),
         };
-        let edge =
-            stage.bottom - height.max((size.y * share).min(size.y - NODES_HEIGHT_MIN)) - GAP_BELOW;
-        let above = Rect { bottom: edge - GAP_BELOW, ..stage };
 
         if is_wide && height <= size.y {
             let width = match needs.place {
@@ -63,13 +62,31 @@ impl FigureSpace {
             let edge = stage.right - width - GAP_BESIDE;
             let line = [Point::new(edge, stage.top), Point::new(edge, stage.bottom)];
             let rest = Rect { right: edge - GAP_BESIDE, ..stage };
-            Some(Self { area: Rect { left: edge + GAP_BESIDE, ..stage }, line, rest })
+            let area = Rect { left: edge + GAP_BESIDE, ..stage };
+            Some(Self { area, line, rest, is_cramped: false })
         } else if height <= size.y - (size.y * (1.0 - share)).clamp(NODES_HEIGHT_MIN, NODES_HEIGHT)
         {
-            let line = [Point::new(stage.left, edge), Point::new(stage.right, edge)];
-            Some(Self { area: Rect { top: edge + GAP_BELOW, ..stage }, line, rest: above })
+            Some(Self::below(stage, height.max((size.y * share).min(size.y - NODES_HEIGHT_MIN))))
         } else {
             None
+        }
+    }
+
+    /// Divides a stage that is too low for a figure that is asked for. The nodes keep only their
+    /// least height, and if that is not enough the figure gets tighter too.
+    pub(super) fn cramped(needs: FigureNeeds, stage: Rect) -> Option<Self> {
+        let height = needs.height_min.min(stage.size().y - NODES_HEIGHT_MIN);
+        (needs.is_asked_for && height >= needs.height_cramped)
+            .then(|| Self { is_cramped: true, ..Self::below(stage, height) })
+    }
+
+    fn below(stage: Rect, height: f32) -> Self {
+        let edge = stage.bottom - height - GAP_BELOW;
+        Self {
+            area: Rect { top: edge + GAP_BELOW, ..stage },
+            line: [Point::new(stage.left, edge), Point::new(stage.right, edge)],
+            rest: Rect { bottom: edge - GAP_BELOW, ..stage },
+            is_cramped: false,
         }
     }
 }

@@ -71,8 +71,18 @@ impl Plan {
         let legend = (!is_figure_below).then(|| take_legend(&mut area));
         let (mut figure, mut columns) = (None, None);
         if let Some(needs) = declared.figure {
+            // A row of names says more than nodes that have shrunk to dots.
+            let keeps_names = |space: &FigureSpace| {
+                let mut rest = space.rest;
+                if is_figure_below {
+                    take_legend(&mut rest);
+                }
+                let fits = |area| placement::fit(declared, area, stage(declared)).is_some();
+                fits(rest) || !fits(area)
+            };
             figure = FigureSpace::within(declared, needs, area)
-                .filter(|space| leaves_enough(declared, needs, [area, space.rest]));
+                .filter(|space| leaves_enough(declared, needs, [area, space.rest]))
+                .or_else(|| FigureSpace::cramped(needs, area).filter(keeps_names));
             area = figure.map_or(area, |space| space.rest);
         } else if let Some([plot, rest]) = columns::place(declared, area) {
             (columns, area) = (Some(plot), rest);
@@ -86,10 +96,10 @@ fn stage(declared: &Declaration) -> Point {
     whole(declared).size()
 }
 
-/// Whether the nodes can do with the `rest` of an area. A figure that is asked for need not care.
+/// Whether the nodes can do with the `rest` of an area. Only an optional figure has to care.
 fn leaves_enough(declared: &Declaration, figure: FigureNeeds, [area, rest]: [Rect; 2]) -> bool {
     let form = |area| placement::fit(declared, area, stage(declared)).map(|places| places.form);
-    figure.is_asked_for
+    !figure.is_optional
         || match form(rest) {
             Some(Form::Box(size) | Form::Disc(size)) => size.gap > GAP_BESIDE_FIGURE,
             None if form(area).is_some() => false,

@@ -205,7 +205,8 @@ impl StoryDrawing {
             }),
             _ => {
                 let stage = self.panel(player);
-                if stage.left_out.contains(&plain("picture-figure")) && self.sizes.len() > 1 {
+                let lacks_figure = stage.left_out.contains(&plain("picture-figure"));
+                if (lacks_figure || stage.is_cramped) && self.sizes.len() > 1 {
                     self.sizes.remove(0);
                     self.stages.clear();
                     return false;
