@@ -3,6 +3,7 @@
 page-view-menu = View
 page-view-named = View: { $view }
 page-views = Views
+page-view-graph = Graph
 page-view-sequence = Sequence
 page-view-state = State
 page-view-algorithm = Algorithm

@@ -39,7 +39,10 @@ fn views(stage: &Props) -> [Vec<(View, String)>; 2] {
     let second =
         |view, id, is_listed| (has_second && is_listed).then(|| named(View::Second(view), id));
     let main = [
-        pictures.first().map(|(id, name)| (View::Picture(id), name.clone())),
+        Some(match pictures.first() {
+            Some((id, name)) => (View::Picture(id), name.clone()),
+            None => named(View::Picture(""), "page-view-graph"),
+        }),
         match has_picture(LOGS_VIEW) {
             true => Some(named(View::Picture(LOGS_VIEW), "page-logs")),
             false => second(LowerView::Logs, "page-view-state", kind == RunKind::Library),
