@@ -165,7 +165,8 @@ task Make two leaders.
   await step(frame, "The client has to wait.").getByText("Right: “No”.").waitFor();
   await button(frame, "Next").click();
   await step(frame, "Make two leaders.").waitFor();
-  await button(frame, "Partition").waitFor();
+  await button(frame, "Partition").click();
+  await button(frame, "Choose the sides in a list").waitFor();
   assert.deepEqual(pageErrors, []);
 });
 

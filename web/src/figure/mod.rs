@@ -8,7 +8,7 @@ pub(crate) mod of_run;
 pub(crate) mod presenter;
 mod projector;
 
-use crate::actions::user_actions::UserAction;
+use crate::actions::user_actions::{Tool, UserAction};
 use crate::browser::chunk::chunk;
 use crate::browser::page_url::ViewOptions;
 use crate::state::lab_handle::{LabHandle, ViewVersion};
@@ -19,6 +19,8 @@ use yew::prelude::*;
 pub(crate) struct Props<'a> {
     pub(crate) lab: &'a LabHandle,
     pub(crate) view_version: ViewVersion,
+    /// The active tool.
+    pub(crate) tool: Option<Tool>,
     pub(crate) options: &'a ViewOptions,
     pub(crate) playback_refs: &'a PlaybackRefs,
     pub(crate) send: &'a Callback<UserAction>,

@@ -3,11 +3,14 @@
 use super::Props;
 use super::footer::{self, Parts};
 use super::presenter::Speed;
-use crate::actions::user_actions::UserAction;
+use crate::actions::user_actions::{Tool, UserAction};
+use crate::base::words;
 use crate::diagram::painter::Painter;
 use crate::playground;
 use crate::playground::following::{self, Setup};
+use crate::stage::tools::tool_button;
 use crate::state::lab_handle::LabHandle;
+use crate::widgets::icons::Icon;
 use crate::widgets::playback_controls::BY_EVENT;
 use crate::widgets::timeline::Timeline;
 use faultline_scenario::Input;
@@ -74,7 +77,7 @@ fn complete_step(lab: &LabHandle, send: &Callback<UserAction>) {
 
 /// The parts at this moment.
 fn parts(props: &Props<'_>) -> Parts {
-    let Props { lab, view_version, options, playback_refs, send } = *props;
+    let Props { lab, view_version, options, playback_refs, send, .. } = *props;
     let (playing, task) = (
         lab.read(|session| session.playback().playing()),
         lab.read(|session| session.story().task()),
@@ -117,7 +120,7 @@ fn parts(props: &Props<'_>) -> Parts {
             <Timeline lab={lab.clone()} {view_version} playback_refs={playback_refs.clone()}
                 send={send.clone()} />
         },
-        buttons,
+        buttons: task_tools(props).unwrap_or(buttons),
         hint: lab.read(|it| !it.timeline().is_prerecorded()).then_some(if click_crashes {
             "page-figure-click"
         } else {
@@ -133,6 +136,20 @@ fn parts(props: &Props<'_>) -> Parts {
         }),
         send: send.clone(),
     }
+}
+
+/// A figure has no row of tools, so those that a task needs take the place of its buttons.
+fn task_tools(props: &Props<'_>) -> Option<Html> {
+    let button = |tool, sign, id| tool_button(tool, sign, words::plain(id), props.tool, props.send);
+    props.lab.read(|session| session.story().task().is_some()).then(|| {
+        html! {
+            <div class="task-tools" role="group" aria-label={words::plain("page-tools")}>
+                { button(Tool::Request, Icon::Request, "page-tool-request") }
+                { button(Tool::Cut, Icon::Cut, "page-tool-cut") }
+                { button(Tool::Crash, Icon::Crash, "page-tool-crash") }
+            </div>
+        }
+    })
 }
 
 fn sliders(

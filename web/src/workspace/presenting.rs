@@ -19,9 +19,9 @@ impl Workspace {
         let (view_version, send) = (self.view_version, &self.send);
         let editable = self.chrome().may.change;
         let options = &ViewOptions { editable, ..self.options.clone() };
-        let playback_refs = &self.playback_refs;
+        let (tool, playback_refs) = (self.visit().tool, &self.playback_refs);
         let view = figure::figure_view::loaded()?.view;
-        Some(view(&figure::Props { lab, view_version, options, playback_refs, send }))
+        Some(view(&figure::Props { lab, view_version, tool, options, playback_refs, send }))
     }
 
     /// The speed and the way out, for a tour or a script on a projector.
