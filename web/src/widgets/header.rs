@@ -158,13 +158,11 @@ fn view_sections(props: &Props, protocol: &str) -> Html {
     let section = |section, class, sign, action| {
         button(&props.send, class, word_of(section), sign, action, is_open(section))
     };
-    // Once it is open, it offers the other stories.
-    let more = is_open(Section::Stories).then_some(Icon::Chevron);
     html! { <>
         if is_open(Section::Tour) || tours::of_system(protocol).next().is_some() {
             { section(Section::Tour, "of-library", None, UserAction::OpenTour) }
         }
-        { section(Section::Stories, "of-library", more, UserAction::OpenStories) }
+        { section(Section::Stories, "of-library", Some(Icon::Chevron), UserAction::OpenStories) }
         { section(Section::Playground, "", None, UserAction::OpenPlayground) }
         if props.may_ask {
             { section(Section::Ask, "", None, UserAction::Ask(Some(String::new()))) }
