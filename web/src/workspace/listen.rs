@@ -18,10 +18,11 @@ pub(super) fn listen(
     act: Callback<UserAction>,
     early_keys: Rc<EarlyKeys>,
     has_passed_key: Rc<Cell<bool>>,
-) -> [EventListener; 4] {
+) -> [EventListener; 5] {
     let window = gloo::utils::window();
     let open_from_url = act.reform(|()| UserAction::Request(ScenarioRequest::address()));
     let redraw = act.reform(|()| UserAction::Redraw);
+    let on_resize = redraw.clone();
     let on_key = move |event: &web_sys::Event| {
         let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return };
         if early_keys.keep(event) {
@@ -45,6 +46,8 @@ pub(super) fn listen(
             keyboard_shortcuts::close_drop_down(event.dyn_ref());
         }),
         EventListener::new(&window, "fullscreenchange", move |_| redraw.emit(())),
+        // The chrome depends on the size of the window, also where no stage observes it.
+        EventListener::new(&window, "resize", move |_| on_resize.emit(())),
         EventListener::new(&window, "hashchange", move |_| open_from_url.emit(())),
     ]
 }
