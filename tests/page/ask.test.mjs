@@ -232,7 +232,7 @@ test("a run that is no situation gets its reason, and no answer about an example
   await user.page.locator(".ask-tables").waitFor();
 
   await user.follow("p=raft&scene=sandbox&t=300000");
-  await user.page.getByRole("slider", { name: /^Servers/ }).press("ArrowRight");
+  await (await user.openTab("Setup")).getByRole("slider", { name: /^Servers/ }).press("ArrowRight");
   await user.node("n6").waitFor();
   await user.press("Ask");
   await isRefused("The members of this cluster change.");

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { button, visit } from "./course-user.mjs";
 import { axeViolations, servePage, slowTest } from "./harness.mjs";
+import { openTab } from "./menus.mjs";
 import { browser } from "./shared-browser.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
@@ -22,6 +23,13 @@ const answer = (page, words) => page.locator(".answer-headline", { hasText: word
 /** @param {Page} page */
 const steps = (page) => page.locator(".search-steps button");
 
+/** The last row of the list of all events. @param {Page} page */
+async function latestEvent(page) {
+  const events = await openTab(page, "Events");
+  await events.getByRole("checkbox", { name: "Show every message and timer" }).check();
+  return events.locator(".events").getByRole("listitem").last();
+}
+
 /** @type {(page: Page, words: RegExp) => Promise<void>} */
 async function breakRule(page, words) {
   const list = page.getByLabel("Break a rule on purpose");
@@ -38,7 +46,7 @@ test("random runs find what a broken rule leads to, and can be stopped", async (
   assert.deepEqual(await axeViolations(page), []);
   const listed = await steps(page).allInnerTexts();
   await steps(page).last().click();
-  await page.locator(".sentence", { hasText: listed.at(-1) }).waitFor({ state: "attached" });
+  await (await latestEvent(page)).getByText(listed.at(-1)).waitFor();
 
   await openQuestion(page);
   assert.deepEqual(await steps(page).allInnerTexts(), listed, "the answer is still there");
@@ -53,7 +61,7 @@ test("random runs find what a broken rule leads to, and can be stopped", async (
 test("a counter-example to Paxos opens as a run to share, a story and a puzzle", async (t) => {
   const site = await servePage(t);
   const { page, pageErrors } = await visit(t, browser, site, "p=paxos&scene=playground");
-  await button(page, "Can this break?").click();
+  await button(await openTab(page, "Guarantees"), "Can this break?").click();
   await page.getByRole("radio", { name: "Can two different values be chosen?" }).waitFor();
   assert.equal(await page.getByRole("slider").count(), 0, "the bounds are folded away");
   await page.getByText("Rules and bounds").click();
@@ -68,13 +76,13 @@ test("a counter-example to Paxos opens as a run to share, a story and a puzzle",
   assert.deepEqual(await axeViolations(page), []);
 
   await button(page, "Open this run").click();
-  const violation = await page.locator(".sentence", { hasText: "violated" }).textContent();
+  const violation = await (await latestEvent(page)).getByText("violated").textContent();
   await page.waitForURL(({ hash }) => hash.length > 500);
   const friend = await visit(t, browser, site, new URL(page.url()).hash.slice(1));
-  await friend.page.locator(".sentence", { hasText: violation }).waitFor({ state: "attached" });
+  await (await latestEvent(friend.page)).getByText(violation).waitFor();
   await button(page, "Back to the question").click();
   await steps(page).first().click();
-  await page.locator(".sentence", { hasNotText: violation }).waitFor({ state: "attached" });
+  await (await latestEvent(page)).filter({ hasNotText: violation }).waitFor();
 
   await button(page, "Back to the question").click();
   await button(page, `Play these ${count} steps`).click();

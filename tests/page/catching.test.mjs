@@ -77,13 +77,3 @@ slowTest("a tap beside a moving message catches it", async (t) => {
   await user.button("Drop").tap();
   await user.button(/^You dropped/).waitFor();
 });
-
-slowTest("an open inspector keeps its node when a link is cut and that is undone", async (t) => {
-  const user = await open(t);
-  await user.actOnNode("n2", "Details");
-  await user.press("n2 – n3");
-  await user.act("Cut the link");
-  await user.press("Undo");
-  assert.equal(await user.page.locator(".actions").count(), 0);
-  assert.equal(await user.node("n2").getAttribute("aria-pressed"), "true");
-});

@@ -28,9 +28,9 @@ test("scenarios, nodes and commands are found by words of their names", async (t
   await user.heading(/Two phases/).waitFor();
   await choose(user, "select acceptor", 2);
   await user.scope.getByRole("group", { name: /^Acceptor 3/ }).waitFor();
-  await choose(user, "step hold back");
+  await choose(user, "hand hold back");
   await user.waitForRedraw();
-  assert.equal(await user.button("Step by step").getAttribute("aria-pressed"), "true");
+  assert.equal(await user.button("Deliver by hand").getAttribute("aria-pressed"), "true");
   assert.deepEqual(user.pageErrors, []);
 });
 

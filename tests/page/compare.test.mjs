@@ -104,10 +104,11 @@ for (const [width, height] of [[390, 844], [320, 568]]) {
   slowTest(`a finger finds the best policy for a slow server: ${width} pixels`, async (t) => {
     const user = await open(t, BALANCER, { viewport: { width, height }, hasTouch: true });
     const { page } = user;
-    await page.locator(".drawer-toggle").tap();
+    await user.button("Setup").tap();
     await page.getByRole("slider", { name: "Slowdown" }).press("End");
     await user.button("Compare all values").waitFor();
-    await page.getByLabel("How a server is picked").selectOption({ label: "at random" });
+    await page.locator(".playground-controls").getByLabel("How a server is picked")
+      .selectOption({ label: "at random" });
     await user.press("Compare all values");
     await page.getByLabel("Length of each run").selectOption("2000");
     await means(user, "2 s");
@@ -136,12 +137,12 @@ slowTest("a link that is too large is refused, and Paxos has no metric of leader
   assert.doesNotMatch(named.join(), /leader/);
 });
 
-slowTest("Escape closes only Compare, which on a phone also makes way for Settings", async (t) => {
+slowTest("Escape closes only Compare, which on a phone also makes way for Setup", async (t) => {
   const user = await open(t, BALANCER);
   const [compare, settings] = [".compare", ".settings"].map((it) => user.page.locator(it));
   await user.chooseView("Compare settings");
   await compare.waitFor();
-  await user.press("All settings");
+  await user.openTab("Setup");
   await settings.waitFor();
   await compare.press("Escape");
   await compare.waitFor({ state: "detached" });
@@ -149,8 +150,7 @@ slowTest("Escape closes only Compare, which on a phone also makes way for Settin
   await user.chooseView("Compare settings");
   await user.page.setViewportSize({ width: 390, height: 844 });
   await settings.waitFor({ state: "hidden" });
-  await user.press("Menu");
-  await user.page.getByRole("dialog").getByRole("button", { name: /^Settings/ }).click();
+  await user.find("Setup");
   await settings.waitFor();
 });
 

@@ -48,7 +48,7 @@ slowTest("the bar, the clicker and Back lead through all kinds of item on a phon
   assert.ok(await fits(page));
   assert.equal(await page.title(), "Raft · Week 3 · Faultline");
   await link(page, /^Next in the course/).click();
-  await page.locator(".swarm .answer, .swarm .story-continue").first().waitFor();
+  await page.locator(".page:has(.swarm-stage) :is(.answer, .story-continue)").first().waitFor();
   assert.match(page.url(), /#k1=[\w-]+&item=3$/);
   assert.ok(await fits(page));
   assert.deepEqual(await axeViolations(page), []);
@@ -209,7 +209,7 @@ test("a host is told of answers, tasks and progress, and gives the record back",
   assert.deepEqual(await frame.evaluate(() => Object.keys(localStorage)), []);
   assert.equal((await ask("load", { link: "k1=abc" })).type, "error");
   await ask("load", { link: "p=rumour&scene=ten-thousand" });
-  await frame.locator(".swarm").waitFor();
+  await frame.locator(".swarm-stage").waitFor();
   assert.equal(await bar(frame).count(), 0);
   for (let step = 1; step < 4; step += 1) await frame.locator("[data-state=ready]").click();
   await button(frame, "Yes, every one").click();

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { axeViolations, openMonitoredPage, serveHost, servePage, slowTest } from "./harness.mjs";
-import { PageUser, scenarioFragment } from "./page-object.mjs";
+import { PageUser, scenarioFragment, showTools } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
 import { holdChunk, holdTimers } from "./timing.mjs";
 
@@ -227,18 +227,19 @@ slowTest("a line between lanes partitions the network although others are set as
 });
 
 slowTest("on a phone and in a low frame the menu covers neither picture nor tools", async (t) => {
-  const phone = { viewport: { width: 390, height: 844 }, hasTouch: true };
+  const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, story: true };
   const low = { viewport: { width: 800, height: 400 }, query: "embed=1&autoplay=0", story: true };
   // The network is split, so Heal is among the tools.
   const fragment = `${scenarioFragment("leader-cut-off")}&t=400000`;
   for (const profile of [phone, low]) {
     const { page, pageErrors } = await open(t, { ...profile, fragment });
+    await showTools(page);
     await page.locator(".scene").hover();
     await page.locator(".view-menu").waitFor();
     const boxes = (selector) => page.locator(selector).evaluateAll((all) =>
       all.map((it) => it.getBoundingClientRect().toJSON()).filter((it) => it.width > 0));
     const others = await boxes(".scene, .tool");
-    assert.equal(others.length, 6);
+    assert.equal(others.length, 5);
     for (const button of await boxes(".view-menu > summary")) {
       const covers = (it) => Math.min(it.right, button.right) > Math.max(it.left, button.left)
         && Math.min(it.bottom, button.bottom) > Math.max(it.top, button.top);

@@ -92,10 +92,10 @@ slowTest("the last click counts while a panel loads, and a scenario closes no la
   async (t) => {
     const { user, page, keyboard, find } = await open(t);
     const settingsArrive = await holdChunk(page, "settings");
-    await user.press("Settings");
-    await user.press("Back from Settings");
+    await user.press("Setup");
+    await user.press("Events");
     await settingsArrive();
-    assert.equal(await page.locator(".column-panel").getAttribute("aria-label"), "Details");
+    assert.equal(await page.locator(".tab-panel").getAttribute("aria-label"), "Events");
 
     const paxosArrives = await holdChunk(page, "paxos");
     await openStory(page, "Paxos", "Two phases");

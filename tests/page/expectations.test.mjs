@@ -57,7 +57,7 @@ test("a phone says that a message was dropped, and what is undone", async (t) =>
   await user.actOnNode("n2", "Catch a message");
   await user.press("Play");
   await user.act("Drop");
-  const answer = user.page.locator(".stage-answer");
+  const answer = user.page.locator(".action-answer");
   await answer.getByText(/^The message “.+” .* is dropped/).waitFor();
   await user.press("Undo");
   await answer.getByText(/^Undone: .* is dropped/).waitFor();
@@ -65,22 +65,24 @@ test("a phone says that a message was dropped, and what is undone", async (t) =>
 
 test("a tool that a finger has put down does not look active", async (t) => {
   const user = await open(t, PHONE);
-  const tool = user.button("Step by step");
-  const border = () => tool.evaluate((it) => getComputedStyle(it).borderColor);
-  const before = await border();
+  const tool = user.button("Crash");
+  const look = () => tool.evaluate((it) => {
+    const { borderColor, backgroundColor, color } = getComputedStyle(it);
+    return { borderColor, backgroundColor, color };
+  });
+  const before = await look();
   await tool.tap();
   await tool.tap();
-  assert.equal(await border(), before);
+  await user.waitUntilStill();
+  assert.deepEqual(await look(), before);
 });
 
-test("on a phone the details make way for the inboxes of step by step", async (t) => {
+test("on a phone another tab makes way for the inboxes of Deliver by hand", async (t) => {
   const user = await open(t, { ...PHONE, fragment: "p=raft&scene=first-leader&t=300000" });
-  await user.press("Details");
-  const details = user.page.locator(".panel-body");
-  await details.waitFor();
-  await user.press("Step by step");
+  const guarantees = await user.openTab("Guarantees");
+  await user.press("Deliver by hand");
   await user.page.locator(".inboxes").waitFor();
-  assert.equal(await details.isVisible(), false);
+  assert.equal(await guarantees.isVisible(), false);
 });
 
 test("hurried clicks on Continue stop at the end of the story", async (t) => {

@@ -7,10 +7,18 @@ import { atNight, axeViolations, openMonitoredPage, serveHost, servePage, slowTe
   from "./harness.mjs";
 import { PageUser, tourLink } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
-import { ADDRESS_MS, controlClock } from "./timing.mjs";
+import { ADDRESS_MS, controlClock, holdChunk } from "./timing.mjs";
 
 const CONTROLS = "a[href], button, summary, select, input, [role=slider]";
-const CONTROLS_MAX = 25;
+const FIRST_STORY_CONTROLS = [
+  "Raft", "Paxos", "Gossip", "All systems", "Map", "Practise", "Create", "Find", "Share", "Menu",
+  "Tour", "Stories", "Playground", "Ask",
+  "Back", "Continue",
+  "Request", "Partition", "Crash", "Graph", "Logs", "Sequence", "Chart", "View: Graph. More",
+  "One step back", "Play", "One step forward", "Timeline", "Speed and position", "Undo",
+  "Deliver by hand",
+  "Events", "Setup", "Guarantees",
+];
 
 const open = async (t, options) =>
   PageUser.open(t, browser, await servePage(t), { story: true, ...options });
@@ -32,7 +40,7 @@ async function openFirst(t, options) {
 }
 
 test("the first screen has a cluster with a leader, a sentence and two ways in", async (t) => {
-  const { site, page, pageErrors } = await openFirst(t, { prepare: controlClock });
+  const { site, page, pageErrors } = await openFirst(t, { prepare: controlClock, holdChunk });
   const names = await controls(page).and(page.locator(":not(.newcomer)")).evaluateAll((all) =>
     all.map((it) => it.getAttribute("aria-label") ?? it.textContent));
   assert.deepEqual(names.slice(names.indexOf("Menu") + 1, names.indexOf("Pause") + 1),
@@ -67,7 +75,7 @@ test("the first screen leads to files, an example of a trace, and the exercises"
   await page.getByText("Open a file…").waitFor();
   await press(/^Create$/);
   await press(/^Your own trace/);
-  await page.locator(".header-bar").getByText("order.log").waitFor();
+  await page.getByRole("heading", { level: 1, name: "order.log" }).waitFor();
   await page.getByText("with 3 nodes and 4 messages").waitFor();
   await page.locator(".header-bar").getByText("Practise").click();
   await page.getByRole("link", { name: "programming exercises" }).click();
@@ -142,8 +150,8 @@ test("the first story has one obvious action, few controls and one typeface", as
   const { page, pageErrors } = await open(t);
   const names = await controls(page).evaluateAll((all) =>
     all.map((it) => it.getAttribute("aria-label") ?? it.textContent));
-  assert.deepEqual(names.slice(0, 5), ["Raft", "Paxos", "Gossip", "All systems", "Map"]);
-  assert.ok(names.length <= CONTROLS_MAX, `${names.length} controls: ${names.join(", ")}`);
+  // The clock's name goes on with its time.
+  assert.deepEqual(names.map((name) => name.replace(/\d.*/, "")), FIRST_STORY_CONTROLS);
   assert.deepEqual(await page.locator(".primary-button:visible").allInnerTexts(), ["Continue"]);
   const typefaces = await page.locator(":is(a, button, h2, p, text):visible").evaluateAll((all) =>
     all.map((it) => getComputedStyle(it).fontFamily.split(",")[0]));
@@ -153,22 +161,25 @@ test("the first story has one obvious action, few controls and one typeface", as
 
 /** At most two clicks, and the controls that they show: one more click uses any of these. */
 const ROUTES = [
-  [[], "Paxos", "Gossip", "Map", "Find", "Playground", "Partition", "Crash"],
+  [[], "Paxos", "Gossip", "Map", "Find", "Playground", "Partition", "Crash", "Logs", "Sequence",
+    "Chart", "Deliver by hand"],
   [["Ask"], "Can this entry be lost", "Is it safe with a changed rule", "Paste logs"],
   [["Stories"], "Tour: Raft", "Playground"],
   [["All systems", "\\d+ stories"], "Three data centres", "Playground"],
   [["Create"], "Write a script", "Your own code", "Your own diagram"],
-  [["Menu"], "Present", "Can this break", "Save as a file", "Open a file", "Help",
-    "Open the manual", "Use without a network", "Theme", "Español"],
+  [["Menu"], "Present", "Save as a file", "Open a file", "Help", "Open the manual",
+    "Use without a network", "Theme", "Español"],
   [["Menu", "Help"], "Single keys are shortcuts"],
   [["Speed and position"], "Speed$", "Go to the start", "Previous milestone", "Next milestone",
-    "Go to the latest moment"],
-  [["View"], "Sequence diagram", "Logs", "Chart", "Compare settings", "Algorithm", "Zoom in"],
+    "Go to the latest moment", "Play until"],
+  [["More"], "Space-time diagram", "Compare settings", "Algorithm", "Zoom in"],
   [["Share"], "QR code", "Embed", "Markdown", "Picture", "Strip", "Sequence diagram"],
   [["Share", "Film"], "Save as GIF"],
   [["Share", "Handout"], "Print"],
   [["Share", "Files"], "Web page", "Events .CSV", "Mermaid"],
-  [["Details"], "Settings", "Play until", "Why", "Step by step"],
+  [["Events"], "Why", "Show every message and timer"],
+  [["Setup"], "Network"],
+  [["Guarantees"], "Can this break"],
   [["Practise"], "Make exam sheets"],
   [["Create", "Your own course"], "New course"],
 ];
@@ -189,9 +200,8 @@ slowTest("every feature is within three clicks of the first story", async (t) =>
     for (const name of clicks) await control(name).click();
     for (const name of features) await control(name).waitFor();
     await page.keyboard.press("Escape");
-    if (!await user.button("Details").and(page.locator("[aria-expanded=false]")).isVisible()) {
-      await user.visit(start);
-    }
+    const closedTabs = page.locator(".tab[aria-expanded=false]:visible");
+    if (await closedTabs.count() < 3) await user.visit(start);
   }
   assert.deepEqual(user.pageErrors, []);
 });
@@ -206,7 +216,7 @@ test("the header opens tours and then playgrounds, and every system has a card",
   assert.equal(await page.getByRole("link", { name: "Paxos" }).getAttribute("href"), "#tour=paxos");
   await page.getByRole("link", { name: "Gossip" }).click();
   await user.heading(/^Gossip.*Playground/).waitFor();
-  const current = page.locator(":is(.header-bar, .column-tabs) [aria-current]");
+  const current = page.locator(":is(.header-bar, .sections) [aria-current]:visible");
   assert.deepEqual(await current.allInnerTexts(), ["Gossip", "Playground"]);
   await user.press("All systems");
   const echo = page.getByRole("listitem").filter({ hasText: /^\s*Echo1 storyA message goes/ });
@@ -246,7 +256,7 @@ slowTest("Escape or a click beside a menu closes it", async (t) => {
 
 slowTest("the header and the playback controls stay in place", async (t) => {
   const user = await open(t, { prepare: finishTour("paxos") });
-  const fixed = user.page.locator(".header-bar > *, .column-tabs > *, .round-button, .timeline");
+  const fixed = user.page.locator(".header-bar > *, .sections > *, .round-button, .timeline");
   const before = await boxes(fixed);
   await user.press("Next milestone");
   await user.press("One step back");
@@ -257,8 +267,6 @@ slowTest("the header and the playback controls stay in place", async (t) => {
   assert.deepEqual(await boxes(fixed), before);
   await user.page.getByRole("link", { name: "Paxos" }).click();
   await user.page.locator(".playground").waitFor();
-  // The crash can still be redone, so a row of the window leads back to its run.
-  await user.press("Hide this bar");
   assert.deepEqual(await boxes(fixed), before);
 });
 
@@ -266,7 +274,8 @@ for (const language of ["es", ...atNight("en", "zh")]) {
   test(`no text of the controls is clipped at any width: ${language}`, async (t) => {
     // It has the longest name.
     const { page } = await open(t, { query: `autoplay=0&lang=${language}`, fragment: "p=pbft" });
-    const bars = page.locator(".header-bar, .column-tabs, .story-controls, .playback-controls");
+    const bars =
+      page.locator(".header-bar, .sections, .story-controls, .tab-bar, .playback-controls");
     const parts = controls(bars).or(page.locator(".header-title"));
     for (const width of [1280, 1021, 861, 701, 441, 320]) {
       await page.setViewportSize({ width, height: 740 });
@@ -280,15 +289,24 @@ for (const language of ["es", ...atNight("en", "zh")]) {
   });
 }
 
+test("a phone's row of tools has its words before the stage is touched", async (t) => {
+  const site = await servePage(t);
+  const options = { viewport: { width: 320, height: 640 }, hasTouch: true };
+  const { page } = await openMonitoredPage(t, browser, [site], options);
+  await holdChunk(page, "stage_handling");
+  await page.goto(`${site}?autoplay=0#p=raft&scene=sandbox`);
+  assert.equal(await page.locator(".more-buttons > summary").innerText(), "More");
+});
+
 test("on a phone the picture comes first, and the menu has the rest of the header", async (t) => {
   const user = await open(t, { viewport: { width: 360, height: 740 }, hasTouch: true });
   const [story, stage] = await boxes(user.page.locator(".story, .stage"));
   assert.ok(stage.height > 740 / 2 && stage.bottom <= story.top);
   assert.ok(await user.button("Play").isHidden());
-  const before = await boxes(user.button("Details"));
-  await user.press("Details");
+  const before = await boxes(user.button("Tools"));
+  await user.press("Tools");
   await user.button("Play").waitFor();
-  assert.deepEqual(await boxes(user.button("Details")), before);
+  assert.deepEqual(await boxes(user.button("Tools")), before);
   await user.press("Your own diagram");
   await user.button("Clear").waitFor();
   assert.deepEqual(user.pageErrors, []);

@@ -10,7 +10,7 @@ import {
   OWN_STORY, answerProblem, bar, button, courseFragment, download, drop, heading, link, visit,
 } from "./course-user.mjs";
 import { servePage } from "./harness.mjs";
-import { PageUser, openRecent } from "./page-object.mjs";
+import { PageUser, openRecent, openTab } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
@@ -77,6 +77,7 @@ async function doHomework(page) {
   await button(page, "It will").press("PageDown");
   await page.locator(".question:focus").waitFor();
   assert.ok(await button(page, "It will").isEnabled() && await refusal.count() === 0);
+  await openTab(page, "Guarantees");
   assert.equal(await page.getByText(/^(Ask|Can this break\?)$/).locator("visible=true").count(), 0);
   await button(page, "It will").click();
   await page.locator(".answered").getByText("has been recorded").waitFor();

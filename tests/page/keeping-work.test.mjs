@@ -144,7 +144,7 @@ test("no key of a composition opens a result, closes a dialog or submits an answ
   await page.locator(".unreadable").waitFor();
 
   await page.getByRole("button", { name: /^Find/ }).click();
-  await page.getByRole("option").first().waitFor();
+  await page.getByRole("dialog").getByRole("option").first().waitFor();
   await compose();
   assert.equal(await page.getByRole("dialog").getByRole("combobox").inputValue(), "raft");
   await page.keyboard.press("Enter");

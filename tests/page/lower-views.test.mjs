@@ -13,7 +13,6 @@ for (const [width, height] of [[1280, 800], ...atNight([390, 844], [320, 568])])
       const options = { viewport: { width, height }, story: true };
       const fragment = `${scenarioFragment("leader-cut-off")}&t=330000`;
       const user = await PageUser.open(t, browser, site, { fragment, ...options });
-      await user.press("Details");
       await user.find("Space-time diagram");
       const diagram = user.page.getByRole("region", { name: "Space-time diagram" });
       await diagram.locator(".partition").waitFor();
@@ -116,8 +115,9 @@ test("a run is compared with the same run under other settings", async (t) => {
   await user.find("Compare two runs side by side");
   const comparison = user.page.getByRole("region", { name: "Two runs" });
   await comparison.getByText("Change a setting").waitFor();
-  await user.press("Settings");
-  await user.page.getByRole("spinbutton", { name: "Servers", exact: true }).fill("7");
+  const setup = await user.openTab("Setup");
+  await setup.getByRole("searchbox").fill("servers");
+  await setup.getByRole("spinbutton", { name: "Servers", exact: true }).fill("7");
   await user.page.keyboard.press("Tab");
   await comparison.locator(".node").nth(4).waitFor();
   await user.waitUntilStill();

@@ -102,7 +102,9 @@ test("the graph shows an election with rings, arrows, votes, a crown and logs", 
 
 slowTest("beside a table of logs, an election has votes, a crown and terms", async (t) => {
   const user = await open(t);
-  await user.showServersAndLogs();
+  // The view Logs has no votes.
+  await user.chooseView("Servers and logs");
+  await user.scope.getByLabel("View: Servers and logs").waitFor();
   await user.press("Go to the start");
   await user.stepUntil(EVENTS.started("n5"));
   const start = await readDiagram(user);
@@ -191,28 +193,29 @@ test("a user drops, duplicates and delivers messages, cuts a link one way, and f
     await user.page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
     assert.match(await actOnMessage(ACTIONS.drop), EVENTS.droppedByUser);
     assert.equal((await readDiagram(user)).messages.filter(({ isLost }) => isLost).length, 1);
-    const select = async (index) => {
+    const select = async () => {
       await user.node(candidate).click();
-      await user.button(new RegExp(`^${VOTE_REQUEST}, `)).nth(index).click();
+      await user.act("More");
+      await user.button(new RegExp(`^${VOTE_REQUEST}, `)).first().click();
     };
     // A label or a token is a mark of its own, beside the arrow of its message.
     const inFlight = async () =>
       (await readDiagram(user)).messages.filter(({ isLost, hasLine }) => !isLost && hasLine).length;
     const count = await inFlight();
-    await select(0);
+    await select();
     assert.match(await actOnMessage(ACTIONS.duplicate), EVENTS.duplicatedByUser);
     assert.equal(await inFlight(), count + 1);
-    await select(0);
+    await select();
     await actOnMessage(ACTIONS.deliver);
     assert.equal(await inFlight(), count + 1, "the request has arrived, and a vote is in flight");
-    await user.scope.getByRole("checkbox", { name: "All events" }).check();
+    await user.scope.getByRole("checkbox", { name: "Show every message and timer" }).check();
     const events = (await user.events()).join("\n");
     assert.match(events, EVENTS.receivedVoteRequestAndVoted);
 
     const [one, other] = (await user.nodes()).map(({ name }) => name)
       .filter((name) => name !== candidate);
     await user.node(one).click();
-    await user.button(`${one} – ${other}`).click();
+    await user.act(`${one} – ${other}`);
     await user.act(`Cut ${one} → ${other}`);
     // The arrow shows the direction that is cut.
     assert.deepEqual(cutLinks(await readDiagram(user)),
@@ -258,7 +261,7 @@ slowTest("with a thousand nodes only some links are drawn, and the page still wo
   assert.equal(await tools.getByRole("button", { name: "Heal" }).isVisible(), false);
   await user.node("n500").focus();
   await user.page.keyboard.press("Enter");
-  await user.button("n500 – n2").click();
+  await user.act("n500 – n2");
   await user.scope.getByRole("group", { name: "n500 – n2" })
     .getByRole("button", { name: "Cut the link" }).click();
   await tools.getByRole("button", { name: "Heal" }).waitFor();
