@@ -23,16 +23,7 @@ pub(super) fn view(text: &str, view_words: &mut dyn FnMut(&str) -> Html) -> Html
     let mut part = |(style, text): (Style, &str)| match style {
         Style::Emphasis => html! { <em>{ view_words(text) }</em> },
         Style::Code => html! { <code class="story-code">{ text }</code> },
-        Style::Plain => {
-            Html::from_iter(split_at_formulas(text).into_iter().map(|(text, is_formula)| {
-                let words = view_words(text);
-                if is_formula {
-                    html! { <span class="formula">{ words }</span> }
-                } else {
-                    words
-                }
-            }))
-        }
+        Style::Plain => with_formulas(text, view_words),
     };
     let paragraph = |(place, parts): (usize, Paragraph<'_>)| {
         let parts: Html = parts.into_iter().map(&mut part).collect();
@@ -42,6 +33,15 @@ pub(super) fn view(text: &str, view_words: &mut dyn FnMut(&str) -> Html) -> Html
         }
     };
     markup::parse(text).into_iter().enumerate().map(paragraph).collect()
+}
+
+/// A text in whose short formulas no line breaks.
+pub(super) fn with_formulas(text: &str, view_words: &mut dyn FnMut(&str) -> Html) -> Html {
+    let piece = |(text, is_formula)| match is_formula {
+        true => html! { <span class="formula">{ view_words(text) }</span> },
+        false => view_words(text),
+    };
+    split_at_formulas(text).into_iter().map(piece).collect()
 }
 
 /// The pieces of a text, and whether each is a short formula, in which no line should break.

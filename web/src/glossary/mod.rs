@@ -37,6 +37,7 @@ pub(crate) struct GlossaryChunk {
     fetch: fn() -> Pin<Box<dyn Future<Output = bool>>>,
     explain: fn(&str, &NodeNames) -> Html,
     marked: fn(&str) -> Html,
+    unbroken: fn(&str) -> Html,
     unmarked: fn(&str) -> String,
 }
 
@@ -44,6 +45,7 @@ static GLOSSARY: GlossaryChunk = GlossaryChunk {
     fetch: || Box::pin(fetch_map()),
     explain: explained_text::explain,
     marked: |text| marked_text::view(text, &mut |words| html! { words }),
+    unbroken: |text| marked_text::with_formulas(text, &mut |words| html! { words }),
     unmarked: faultline_scenario::markup::plain,
 };
 
@@ -87,7 +89,12 @@ pub(crate) fn marked(text: &str) -> Html {
     directed(text, view.unwrap_or_else(|| html! { text }))
 }
 
-/// The same text without its marks.
+/// A text without marks, in which a formula such as `x = 5` stays on one line.
+pub(crate) fn unbroken(text: &str) -> Html {
+    glossary::loaded().map_or_else(|| html! { text }, |chunk| (chunk.unbroken)(text))
+}
+
+/// A story's text without its marks.
 pub(crate) fn unmarked(text: &str) -> String {
     glossary::loaded().map_or_else(|| text.to_owned(), |chunk| (chunk.unmarked)(text))
 }

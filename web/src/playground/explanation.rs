@@ -122,7 +122,7 @@ fn view_text(sentence: &SentenceRow, names: &NodeNames) -> Html {
 fn with_names(text: &str, names: &NodeNames) -> Html {
     let part = |(text, node): (&str, Option<NodeId>)| match node {
         Some(node) => html! { <b class="node-name" data-node={node.to_string()}>{ text }</b> },
-        None => html! { text },
+        None => glossary::unbroken(text),
     };
     split_at_names(text, names).into_iter().map(part).collect()
 }

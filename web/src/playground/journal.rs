@@ -4,6 +4,7 @@
 use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::{Topic, UserAction};
 use crate::base::words;
+use crate::glossary;
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::shared_widgets::scroll_to_line;
 use faultline_explain::playground::{JournalIcon, JournalLine};
@@ -81,7 +82,7 @@ pub(super) fn Journal(props: &Props) -> Html {
                     tabindex={if tab_stop == Some(line.event) { "0" } else { "-1" }}
                     aria-current={(props.current == Some(line.event)).then_some("true")}>
                     { view_icon(line.icon) }
-                    <span>{ &line.text }{ repeats.unwrap_or_default() }</span>
+                    <span>{ glossary::unbroken(&line.text) }{ repeats.unwrap_or_default() }</span>
                 </button>
                 { without.map(|it| view_without(line, it, *focused == Some(event))) }
                 if props.offers_why && Some(index) == selected && !line.is_action() {
