@@ -63,7 +63,7 @@ test("strokes show their sides and move no node, and each wall heals by itself",
   const before = await user.nodePositions();
   const { n5 } = before;
   await user.stroke({ x: n5.x - 70, y: n5.y - 50 }, { x: n5.x - 70, y: n5.y + 50 });
-  await page.locator(".stage-answer").getByText(/separate any nodes/).waitFor();
+  await page.locator(".action-answer").getByText(/separate any nodes/).waitFor();
   await user.stroke(...await user.partitionStroke());
   await page.mouse.move(n5.x - 70, n5.y);
   await page.mouse.down();
@@ -196,23 +196,28 @@ for (const motion of ["full", "reduced"]) {
   });
 }
 
-for (const [lang, width] of [["es", 320], ...atNight(["en", 1280], ["es", 700], ["zh", 320])]) {
+const WINDOWS =
+  [["es", 320, 800], ...atNight(["en", 1280, 800], ["es", 700, 600], ["zh", 320, 800])];
+for (const [lang, width, height] of WINDOWS) {
   test(`no tool moves or is clipped: ${lang} at ${width} pixels`, async (t) => {
-    const viewport = { width, height: 800 };
+    const viewport = { width, height };
     // On a phone, a story has no tools.
-    const isStory = width >= 600;
+    const isStory = width > height;
     const fragment = `p=raft&scene=${isStory ? "first-leader" : "playground"}`;
     const user = await open(t, { fragment, viewport, query: `autoplay=0&lang=${lang}` });
-    const controls = ".tools > .tool, .view-menu > summary";
+    const controls = ".tools > .tool:not(.heal), :is(.view-menu, .clock-area) > summary, .play";
     const before = await boxes(user, controls);
     assert.equal(before.length, 5);
     const tools = user.page.locator(".tools > .tool");
     const split = user.page.locator(".tool-hint .split");
-    const [crash, done] = [tools.nth(1), user.page.locator(".tool-done")];
-    // A story hides Step by step, also after an intervention.
     const toPlayground = isStory ? [user.page.locator(".story-ways button").last()] : [];
-    for (const button of [crash, tools.nth(0), split, ...toPlayground, tools.nth(2)]) {
+    const openTab = user.page.locator(".tab[aria-expanded=true]");
+    const byHand = user.page.locator(".by-hand:visible");
+    for (const button of [tools.nth(1), tools.nth(0), split, ...toPlayground, byHand]) {
+      if (button === byHand && !await byHand.count()) await user.page.locator(".clock").click();
       await button.click();
+      // On a phone the inboxes have the place of the tools, until their tab is closed.
+      if (button === byHand && !isStory) await openTab.click();
       // The what-if plays on until it is paused.
       if (button === split && isStory) await user.page.keyboard.press("k");
       await user.waitUntilStill();
@@ -223,8 +228,6 @@ for (const [lang, width] of [["es", 320], ...atNight(["en", 1280], ["es", 700], 
           return left < 0 || right > innerWidth || it.scrollWidth > it.clientWidth;
         }).map((it) => it.textContent));
       assert.deepEqual(clipped, []);
-      // On a narrow stage the hint takes the place of the tools until it is closed.
-      if (button === crash && await done.isVisible()) await done.click();
     }
   });
 }
@@ -233,6 +236,6 @@ test("a stroke that makes no partition cuts only links that are drawn", async (t
   const user = await open(t, { fragment: "p=rumour&scene=spreads" });
   const { n5 } = await user.nodePositions();
   await user.stroke({ x: n5.x - 60, y: n5.y - 30 }, { x: n5.x - 60, y: n5.y + 30 });
-  await user.page.locator(".stage-answer").getByText(/separate any nodes/).waitFor();
+  await user.page.locator(".action-answer").getByText(/separate any nodes/).waitFor();
   assert.deepEqual(user.pageErrors, []);
 });

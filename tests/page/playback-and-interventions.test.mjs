@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { servePage, slowTest } from "./harness.mjs";
 import { EVENTS } from "./expected-texts.mjs";
-import { PageUser } from "./page-object.mjs";
+import { PageUser, choose } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
 import { controlClock } from "./timing.mjs";
 
@@ -73,7 +73,7 @@ slowTest("the run plays on until something happens, and a click on its mark lead
   async (t) => {
     const site = await servePage(t);
     const user = await PageUser.open(t, browser, site, { scene: "first-leader" });
-    await user.page.getByLabel("Play until …").selectOption({ label: "one node is leader" });
+    await choose(user.page, "Play until …", { label: "one node is leader" });
     const sentence = user.page.locator(".sentence-bar");
     await sentence.getByText(/becomes the leader of term 1/).waitFor();
     await user.page.keyboard.press("Home");
@@ -108,7 +108,7 @@ slowTest("a run that was playing goes on when the list of shortcuts is closed", 
 slowTest("steps back show the same states again in reverse order", async (t) => {
   const user = await open(t, "first-leader");
   await user.leader();
-  await user.scope.getByRole("checkbox", { name: "All events" }).check();
+  await user.scope.getByRole("checkbox", { name: "Show every message and timer" }).check();
   const states = [];
   const readState = async () => [await user.seconds(), await user.nodes(), await user.events()];
   for (let step = 0; step < 12; step += 1) {
@@ -172,7 +172,7 @@ test("a line drawn across the diagram partitions the network until it is healed"
   await user.stroke(...await user.partitionStroke());
   const cut = (await user.events()).at(-1);
   assert.match(cut, EVENTS.partitioned);
-  await user.scope.getByRole("checkbox", { name: "All events" }).check();
+  await user.scope.getByRole("checkbox", { name: "Show every message and timer" }).check();
   const minority = ["n2", "n3"];
   const others = ["n1", "n4", "n5"];
   const [near, far] = minority.includes(leader) ? [minority, others] : [others, minority];

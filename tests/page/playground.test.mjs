@@ -19,8 +19,8 @@ async function open(t, options = {}) {
 
 test("a crash is explained and ticks a goal, and no control moves meanwhile", async (t) => {
   const { user, page, situation, journal } = await open(t);
-  const slider = page.getByRole("slider", { name: "Servers" });
-  const place = await slider.boundingBox();
+  const places = () => Promise.all(["Setup", "Crash"].map((it) => user.button(it).boundingBox()));
+  const before = await places();
   assert.ok(await page.getByRole("region", { name: "Latest event" }).isHidden());
   await situation.locator(".node-name:visible", { hasText: "n1" }).first().hover();
   await page.locator(".highlights .lit").waitFor({ state: "attached" });
@@ -33,15 +33,19 @@ test("a crash is explained and ticks a goal, and no control moves meanwhile", as
   await journal.getByText(`${leader} wins the election`).waitFor();
   await page.getByText("Have two leaders").click();
   await page.getByText("Any majority can elect a leader").waitFor();
-  assert.deepEqual(await slider.boundingBox(), place);
+  assert.deepEqual(await places(), before);
   await situation.getByRole("link", { name: /^More about/ }).waitFor();
   await situation.getByRole("button", { name: "Why?" }).first().click();
   await page.getByRole("region", { name: "Why?" }).waitFor();
+  await user.press("Close “Why?”");
   await page.keyboard.press("Home");
   await user.waitForRedraw();
   assert.doesNotMatch(await situation.innerText(), /is down|wins the election/);
   await page.locator(".journal .is-to-come").getByText("You crashed n1.").waitFor();
+  await user.openTab("Setup");
   await user.press("Start again");
+  await user.openTab("Events");
+  await journal.waitFor();
   await user.button("You crashed n1.").waitFor({ state: "detached" });
   assert.ok(await user.button("Play").isVisible(), "the pause is kept");
   assert.ok(await page.getByText("1 of 3 done").isVisible());
@@ -53,7 +57,7 @@ test("a crash is explained and ticks a goal, and no control moves meanwhile", as
 slowTest("a slider keeps the focus and the playing state, and a button plays the run",
   async (t) => {
     const { user, page, situation, journal } = await open(t);
-    const slider = page.getByRole("slider", { name: "Servers" });
+    const slider = (await user.openTab("Setup")).getByRole("slider", { name: "Servers" });
     await slider.press("ArrowRight");
     await page.keyboard.press("ArrowRight");
     await user.node("n7").waitFor();
@@ -61,8 +65,10 @@ slowTest("a slider keeps the focus and the playing state, and a button plays the
     await slider.blur();
     await user.leader();
     await user.press(/^Write x/);
+    await user.openTab("Events");
     await user.button(/^You asked n1 to write x/).waitFor();
     await journal.getByText(/^(?!You asked).*x = \d/).first().waitFor();
+    await user.openTab("Setup");
     await slider.press("ArrowLeft");
     await user.node("n7").waitFor({ state: "detached" });
     assert.equal(await slider.inputValue(), "6");
@@ -72,11 +78,10 @@ slowTest("a slider keeps the focus and the playing state, and a button plays the
     await user.chooseView("Leaders and writes over time");
     await page.getByLabel("View: Leaders and writes over time").waitFor();
     await user.actOnNode("n2", "Request");
-    await user.press("All settings");
-    await user.press("Details");
+    await (await user.openTab("Events")).getByLabel("Show every message and timer").check();
     await user.waitUntilBuilt();
     assert.match((await user.events()).at(-1), /n2 answers c\d+: .*leader/);
-    await user.press("Back from Details");
+    await user.openTab("Guarantees");
     await user.press("Can this break?");
     await page.getByRole("main", { name: "Can it break?" }).waitFor();
     assert.deepEqual(user.pageErrors, []);
@@ -162,27 +167,33 @@ slowTest("Write and Read stay as they are when a third button appears", async (t
   };
   await user.actOnNode("n1", "Pause");
   const before = await places();
-  await user.seekUntil(() => user.button(/^Write at (old|new) leader/).count());
+  await user.seekUntil(() => page.locator(".more-buttons > summary").isVisible());
   assert.deepEqual([before.length, await places()], [12, before]);
+  await page.locator(".more-buttons > summary").click();
+  await user.press(/^Write at (old|new) leader/);
+  assert.equal(await page.locator(".more-buttons[open]").count(), 0, "it would cover the picture");
 });
 
-slowTest("a phone has the journal and the sliders in a drawer", async (t) => {
-  const { user, page, situation, journal } = await open(t);
+slowTest("a small phone has the journal and the sliders in its tabs", async (t) => {
+  const { user, page, journal } = await open(t);
   await page.setViewportSize({ width: 320, height: 568 });
   await journal.waitFor({ state: "hidden" });
-  const place = await situation.boundingBox();
-  await user.press("More");
+  const place = await page.locator(".scene").boundingBox();
+  await user.press("Events");
   await journal.getByText("n1 wins the election for term 1.").waitFor();
-  assert.deepEqual([await situation.boundingBox(), await axeViolations(page)], [place, []]);
-  await page.getByRole("slider", { name: "Servers" }).press("Escape");
-  await journal.waitFor({ state: "hidden" });
-  assert.equal(await page.locator(":focus").innerText(), "More");
+  assert.deepEqual(await page.locator(".scene").boundingBox(), place);
+  assert.deepEqual(await axeViolations(page), []);
+  const setup = await user.openTab("Setup");
+  await setup.getByRole("slider", { name: "Servers" }).press("Escape");
+  await setup.waitFor({ state: "hidden" });
+  assert.equal(await page.locator(":focus").innerText(), "Setup");
 });
 
 slowTest("quorums that need not overlap are accepted, with a caution", async (t) => {
   const { user, page } = await open(t, { fragment: scenarioFragment("none", "leaderless") });
-  await user.press("All settings");
-  const fields = page.getByRole("group", { name: "Protocol" }).getByRole("spinbutton");
+  const group = (await user.openTab("Setup")).locator(".settings-group", { hasText: /^Protocol/ });
+  await group.locator("> summary").click();
+  const fields = group.getByRole("spinbutton");
   const enter = async (place, value) => {
     await fields.nth(place).fill(value);
     await page.keyboard.press("Tab");
@@ -191,7 +202,7 @@ slowTest("quorums that need not overlap are accepted, with a caution", async (t)
   };
   assert.deepEqual(await enter(0, "5"), ["5", "3", "3"]);
   assert.deepEqual(await enter(1, "2"), ["5", "2", "3"]);
-  const caution = page.locator(".playground .caution");
+  const caution = page.locator(".playground-controls .caution");
   await page.locator(".setting .warning").getByText(await caution.innerText()).waitFor();
   assert.deepEqual(await enter(2, "7"), ["7", "2", "7"]);
   await page.getByText(/^To make this possible, .* is now 7/).waitFor();
@@ -206,8 +217,9 @@ test("an intervention in a story leads to the playground, but a task stays in si
   await situation.waitFor();
   assert.deepEqual(await page.locator(".stage").boundingBox(), stage);
   await user.press("Playground");
-  await page.locator(".playground .journal").getByText("You crashed n1.").waitFor();
+  await page.locator(".tab-panel .journal").getByText("You crashed n1.").waitFor();
   assert.deepEqual(await page.locator(".stage").boundingBox(), stage);
+  await user.openTab("Setup");
   await page.getByRole("slider", { name: "Servers" }).fill("6");
   await user.actOnNode("n2", "Crash");
   await page.getByRole("slider", { name: "Servers" }).fill("7");
@@ -261,6 +273,7 @@ slowTest("the sentences, the picture and the buttons are in sight at every size"
 
 test("a frame has the playground only as far as its options allow", async (t) => {
   const { user, page, site, situation } = await open(t, { query: "embed=1&t=300", scene: "none" });
+  await user.openTab("Setup");
   await page.getByRole("slider", { name: "Servers" }).press("ArrowRight");
   await user.node("n6").waitFor();
   await user.press("Reset");
@@ -269,7 +282,7 @@ test("a frame has the playground only as far as its options allow", async (t) =>
   for (const [query, explains] of [["controls=play", false], ["edit=0&panels=playground", true]]) {
     await user.visit(`${site}?embed=1&t=300&${query}#${scenarioFragment("none")}`);
     assert.equal(await situation.isVisible(), explains, query);
-    assert.equal(await user.button(/^(Write x|Start again|Can this break)/).count(), 0, query);
+    assert.equal(await user.button(/^(Write x|Setup|Guarantees)/).count(), 0, query);
   }
   assert.deepEqual(user.pageErrors, []);
 });
@@ -295,27 +308,30 @@ slowTest("the buttons of a playground fit into the toolbar", async (t) => {
     const { page } = await openMonitoredPage(t, browser, [site], options);
     await page.goto(`${site}?autoplay=0#p=${protocol}&scene=playground`);
     const slot = page.locator(".action-slot");
-    await slot.getByRole("button").nth(1).waitFor();
+    await slot.getByRole("button").first().waitFor();
     const hidden = await slot.evaluate((it) => it.scrollWidth - it.clientWidth);
     assert.equal(hidden, 0, `${protocol}, ${width} pixels wide`);
   }
 });
 
-test("on a phone the playground is beside the stories, and every sheet closes", async (t) => {
+test("on a phone the playground is beside the stories, and every tab closes", async (t) => {
   const { user, page } = await open(t, { viewport: { width: 390, height: 844 }, hasTouch: true });
-  assert.deepEqual(await page.locator(".column-tabs button:visible").allInnerTexts(),
+  const modes = page.locator(".mode-menu");
+  await modes.locator("> summary").click();
+  assert.deepEqual((await modes.getByRole("button").allInnerTexts()).slice(0, 4),
     ["Tour", "Stories", "Playground", "Ask"]);
+  await modes.locator("> summary").click();
   const scene = await page.locator(".scene").boundingBox();
-  const drawer = page.locator(".playground-drawer");
-  await user.press("More");
-  await drawer.waitFor();
-  assert.deepEqual(await page.locator(".scene").boundingBox(), scene);
-  await drawer.getByRole("button", { name: "Close" }).click();
-  await drawer.waitFor({ state: "hidden" });
-  for (const name of ["More", "All settings", "Back from Settings"]) await user.press(name);
+  for (const name of ["Events", "Setup", "Guarantees"]) {
+    const panel = await user.openTab(name);
+    assert.deepEqual(await page.locator(".scene").boundingBox(), scene, name);
+    await user.press(name);
+    await panel.waitFor({ state: "hidden" });
+  }
   assert.deepEqual(await page.locator(".scene").boundingBox(), scene);
   await page.locator(".view-menu > summary").click();
-  assert.equal(await page.locator(".view-menu div:has(> details) button:visible").count(), 4);
+  assert.deepEqual(await page.locator(".main-views button:visible").allInnerTexts(),
+    ["Graph", "Logs", "Sequence", "Chart"]);
 });
 
 slowTest("no button of any playground shifts the graph", async (t) => {
@@ -334,7 +350,10 @@ slowTest("no button of any playground shifts the graph", async (t) => {
     const title = await page.title();
     await page.evaluate((to) => void (location.hash = to), scenarioFragment("playground", id));
     await page.waitForFunction((before) => document.title !== before, title);
-    await page.locator(".playground-buttons button").last().click();
+    await page.locator(".playground-buttons").waitFor();
+    const more = page.locator(".more-buttons > summary");
+    if (await more.isVisible()) await more.click();
+    await page.locator(".playground-buttons button:visible").last().click();
     assert.deepEqual(await sizes(), usual, id);
   }
   assert.deepEqual(user.pageErrors, []);
@@ -350,7 +369,8 @@ slowTest("an explanation offers its setting, which replays the run", async (t) =
   await user.seekUntil(() => offer.isVisible());
   await offer.press("Enter");
   await offer.waitFor({ state: "detached" });
-  assert.ok(await user.page.getByLabel("Bus guardian", { exact: true }).isChecked());
   assert.equal(await situation.locator(":focus").count(), 1);
+  const setup = await user.openTab("Setup");
+  assert.ok(await setup.getByRole("switch", { name: "Bus guardian" }).isChecked());
   assert.deepEqual(user.pageErrors, []);
 });

@@ -37,7 +37,7 @@ const PROMISES = Object.entries({
 });
 /** These open something else, or replay the run with another setting. */
 const NO_INPUT =
-  /^(More|Why\?|Details|Damage state…|.* message( to it)?|Client|Next client|Link .*|Make .*)$/;
+  /^(More|Why\?|Damage state…|.* message( to it)?|Client|Next client|Link .*|Make .*)$/;
 
 /** @type {<T>(hand: Hand, list: T[]) => T} */
 const pick = (hand, list) => list[Math.floor(hand.random() * list.length)];
@@ -51,9 +51,10 @@ function look() {
     const id = item.firstElementChild?.getAttribute("data-node");
     if (id && width > 0) nodes[id] = { x: x + width / 2, y: y + height / 2 };
   }
-  const answer = document.querySelector(".stage-answer:not([data-read])");
+  const answer = document.querySelector(".action-answer:not([data-read])");
   answer?.setAttribute("data-read", "");
-  const leftOpen = document.querySelectorAll(".actions, .highlights .selected").length;
+  const leftOpen =
+    document.querySelectorAll(".actions, .drop-down[open], .highlights .selected").length;
   return { nodes, leftOpen, answer: answer?.textContent, fragment: location.hash.slice(1) };
 }
 
@@ -136,14 +137,14 @@ async function choose(hand) {
   await user.waitForRedraw();
   const menu = page.locator(".actions");
   if (await menu.count() === 0) {
-    // A click on a violation asks *Why?*, which scales the graph.
+    // A click on a violation asks *Why?*, which takes the place of a phone's tools.
     await page.keyboard.press("Escape");
     return "nothing";
   }
   await page.locator(".actions[aria-busy=false]").waitFor();
   await user.waitForRedraw();
-  const actions = menu.locator(":is(.actions-row, .actions-more) button:not([aria-expanded])");
-  const [place, more] = [await menu.boundingBox(), menu.locator("[aria-expanded]")];
+  const actions = menu.locator(":is(.actions-row, .more-actions) button:not([aria-expanded])");
+  const [place, more] = [await menu.boundingBox(), menu.locator(".actions-row [aria-expanded]")];
   assert.ok(await actions.count() <= 3);
   if (hand.random() < 0.5 && await more.count() > 0) await press(hand, more);
   assert.deepEqual(await menu.boundingBox(), place, "the menu stays where it is");
@@ -190,7 +191,7 @@ const GESTURES = {
     return "nothing";
   },
   async toolbar(hand) {
-    const buttons = hand.page.locator(".playground-buttons button");
+    const buttons = hand.page.locator(".playground-buttons > button");
     const titles = () => buttons.evaluateAll((all) => all.map((it) => it.getAttribute("title")));
     const before = await titles();
     await hand.tap(pick(hand, Object.values(hand.nodes)));
@@ -198,7 +199,14 @@ const GESTURES = {
     // A sheet may be at the top, over the toolbar.
     const close = hand.page.locator(".actions > .icon-button");
     if (await close.isVisible()) await press(hand, close);
-    await press(hand, pick(hand, await buttons.all()));
+    const index = Math.floor(hand.random() * before.length);
+    if (await buttons.nth(index).isVisible()) {
+      await press(hand, buttons.nth(index));
+    } else {
+      // The menu has all buttons but the first.
+      await press(hand, hand.page.locator(".more-buttons > summary"));
+      await press(hand, hand.page.locator(".more-buttons button").nth(index - 1));
+    }
     return { kinds: "request fire crash restart bandwidth" };
   },
   async crashTool(hand) {

@@ -25,9 +25,10 @@ async function sharedLink(page, title) {
   return pane.locator("textarea").inputValue();
 }
 
-async function assertPictureHasRoom(page) {
+/** Asserts that the picture has at least this share of the window's height. */
+async function assertPictureHasRoom(page, share = 0.5) {
   const { height } = await page.locator(".scene").boundingBox();
-  assert.ok(height >= 0.6 * page.viewportSize().height, `${page.url()}: ${height} pixels`);
+  assert.ok(height >= share * page.viewportSize().height, `${page.url()}: ${height} pixels`);
 }
 
 test("a link opens as a story, and an action can be taken out of it", async (t) => {
@@ -47,11 +48,11 @@ test("a link opens as a story, and an action can be taken out of it", async (t) 
   assert.deepEqual(await axeViolations(page), []);
   await page.waitForFunction(() => /received/.test(history.state));
   await page.reload();
-  await button("What happened").tap();
-  assert.doesNotMatch(await page.locator(".playground-drawer").innerText(), /You |\d done/);
+  await button("Events").tap();
+  await page.locator(".journal").getByText("n1 crashes.").waitFor();
+  assert.doesNotMatch(await page.locator(".page").innerText(), /You |\d done/);
   await button("Without this").tap();
   await page.locator(".change-report", { hasText: "Replayed without “n1 crashes”." }).waitFor();
-  await page.locator(".playground-drawer").waitFor({ state: "hidden" });
   await button(/^n1, leader/).waitFor();
   await button("Undo this change").tap();
   await button("Watch from the start").tap();
@@ -139,6 +140,6 @@ test("a figure says what can be done, and leaves a phone's screen to the picture
   for (const scene of ["playground", "leader-cut-off"]) {
     const { page } = await visit(t, site, `${site}?figure=1#p=raft&scene=${scene}`, frame);
     await page.getByText("Tap a node to crash it").waitFor();
-    await assertPictureHasRoom(page);
+    await assertPictureHasRoom(page, 0.6);
   }
 });

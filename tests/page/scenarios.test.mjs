@@ -54,14 +54,12 @@ test("an address that the user enters is not overwritten by the page's own updat
     assert.deepEqual(user.pageErrors, []);
   });
 
-test("a run of one's own starts without a story, and has its events under Details", async (t) => {
+test("a run of one's own starts without a story, and has its events in sight", async (t) => {
   const site = await servePage(t);
   const user = await PageUser.open(t, browser, site, { query: "speed=1", story: true });
   await user.press("Stories");
   await user.page.getByRole("dialog").getByRole("button", { name: "Playground" }).click();
   await user.heading(/Playground/).waitFor();
-  await user.press("All settings");
-  await user.press("Details");
   await user.scope.getByRole("region", { name: "Events" }).waitFor();
   assert.equal((await user.nodes()).length, 5);
   assert.equal(await user.scope.getByRole("region", { name: "Story" }).count(), 0);

@@ -44,11 +44,13 @@ for (const [width, height, embed] of SIZES) {
       assert.ok(texts.size < 30, "the story ends");
       const answer = current.locator(".answer:enabled").first();
       if (await answer.isVisible()) {
-        const asked = await user.seconds();
+        // A frame has no timeline until its reader asks for the tools.
+        const moment = () => (embed ? user.nodes() : user.seconds());
+        const asked = await moment();
         assert.equal(await steps.locator(".story-continue").textContent(), "Show the answer");
         await user.page.keyboard.press("l");
         await user.waitForRedraw();
-        assert.equal(await user.seconds(), asked, "no key shows the answer");
+        assert.deepEqual(await moment(), asked, "no key shows the answer");
         await answer.click();
         const verdict = await current.getByRole("group").locator(".verdict").innerText();
         assert.match(verdict, /^(Right: |Not quite\. The answer is )“.+”/);
@@ -203,13 +205,12 @@ for (const [width, height, embed] of PLACES) {
     });
 }
 
-slowTest("a phone in landscape has the picture, the step, and a way to the controls", async (t) => {
+slowTest("a phone in landscape has the picture, the step, and the controls", async (t) => {
   for (const viewport of [{ width: 667, height: 375 }, { width: 844, height: 390 }]) {
     const { user, stopped } = await open(t, { viewport });
     await stopped();
     const stage = await user.scope.locator(".stage").boundingBox();
     assert.ok(stage.width > viewport.width / 2 && stage.height > 200, JSON.stringify(stage));
-    await user.scope.locator(".story-details").click();
     const controls = await user.scope.locator(".playback-controls").boundingBox();
     assert.ok(controls.y + controls.height <= viewport.height + 1, JSON.stringify(controls));
   }
@@ -226,7 +227,7 @@ slowTest("a phone shows the whole conclusion of a story", async (t) => {
 });
 
 slowTest("a long step on a phone stays at its start when the glossary arrives", async (t) => {
-  const page = await browser.newPage({ viewport: { width: 330, height: 780 } });
+  const page = await browser.newPage({ viewport: { width: 330, height: 568 } });
   t.after(() => page.close());
   await page.goto(`${await servePage(t)}?autoplay=0#p=paxos&scene=stale-accept&t=312000`);
   await page.locator(".story .current .word").first().waitFor();

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { atNight, axeViolations, openMonitoredPage, servePage, slowTest } from "./harness.mjs";
-import { choose, openStory, press, scenarioFragment } from "./page-object.mjs";
+import { choose, openStory, openTab, press, scenarioFragment } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
 import { waitUntilStill } from "./timing.mjs";
 
@@ -66,8 +66,7 @@ const pauseAfter = (page, cycle) => page.waitForFunction((cycle) => {
 
 test("a swarm runs with other settings", async (t) => {
   const { page, pageErrors } = await open(t, "ten-thousand");
-  await press(page, "Settings");
-  const settings = page.getByRole("region", { name: "Settings" });
+  const settings = await openTab(page, "Setup");
   const sites = settings.getByRole("spinbutton", { name: "nodes", exact: true });
   await sites.fill("2000000");
   await page.keyboard.press("Tab");
@@ -185,6 +184,7 @@ slowTest("one slider leads from the graph to a swarm and back, and keeps the foc
   const { page, pageErrors } = await openMonitoredPage(t, browser, [site]);
   page.setDefaultTimeout(TIMEOUT_MS);
   await page.goto(`${site}?autoplay=0#${scenarioFragment("sandbox", "rumour")}`);
+  await openTab(page, "Setup");
   await page.getByRole("slider", { name: "Nodes" }).press("End");
   await page.getByText(/of 1\s000\s000 know/).waitFor();
   await page.getByRole("region", { name: "What is going on" }).getByText(/rumour/).waitFor();
