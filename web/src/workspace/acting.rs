@@ -138,7 +138,7 @@ impl Workspace {
         let has_closed = visit.attention.menu.take().is_some()
             || visit.why.take().is_some()
             || visit.tool.take().is_some()
-            || is_chosen.then(|| visit.show_tab(None)).is_some()
+            || is_chosen.then(|| visit.leave_tab()).is_some()
             || visit.attention.inspected.take().is_some();
         if !has_closed {
             if is_full_screen() { toggle_full_screen() } else { self.pass_to_host("Escape") }

@@ -3,6 +3,7 @@
 use super::Workspace;
 use super::run::Run;
 use super::visit::Visit;
+use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::{Tab, UserAction};
 use crate::chrome::{Chrome, Guide, TabChoice};
 use crate::panel::settings::{SettingsProps, settings};
@@ -27,6 +28,13 @@ impl Visit {
         self.sheet.choice = tab.map_or(TabChoice::Closed, TabChoice::Open);
         self.sheet.is_pulled_up &= tab.is_some();
         self.why = None;
+    }
+
+    /// Closes the open tab. If the focus is in it, its button gets that.
+    pub(super) fn leave_tab(&mut self) {
+        let button = ".tabs:focus-within .tab[aria-expanded=true]";
+        focus(gloo::utils::document().query_selector(button).ok().flatten());
+        self.show_tab(None);
     }
 }
 
