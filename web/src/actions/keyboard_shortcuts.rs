@@ -72,6 +72,17 @@ pub(crate) fn close_drop_down(click: Option<&MouseEvent>) -> Option<Element> {
     Some(list)
 }
 
+/// Closes the drop-down list around a pressed item. After a key, its button gets the focus back.
+pub(crate) fn close_drop_down_around(click: &MouseEvent) {
+    let item = click.target().and_then(|target| target.dyn_into::<Element>().ok());
+    let Some(list) = item.and_then(|item| item.closest(".drop-down").ok()?) else { return };
+    // Fails for no name.
+    let _ = list.remove_attribute("open");
+    if click.detail() == 0 {
+        focus(list.first_element_child());
+    }
+}
+
 /// Whether the target of a key is an element that a selector names, or within one.
 fn is_within(event: &KeyboardEvent, selector: &str) -> bool {
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());

@@ -7,6 +7,7 @@ use super::journal::Journal;
 use super::remedy::RemedyButton;
 use super::{Props, following, gist, origin, other_actions};
 use crate::actions::course_place;
+use crate::actions::keyboard_shortcuts::close_drop_down_around;
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
 use crate::browser::mount_page;
@@ -188,7 +189,8 @@ pub(crate) fn view_button(
         _ if button.id.starts_with("read") => Icon::Eye,
         _ => Icon::Pencil,
     });
-    let onclick = move |_: MouseEvent| {
+    let onclick = move |event: MouseEvent| {
+        close_drop_down_around(&event);
         actions_of(&lab, &pressed).into_iter().for_each(|action| send.emit(action));
     };
     let text = button.short.as_ref().unwrap_or(&button.label);

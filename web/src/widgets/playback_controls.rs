@@ -1,5 +1,6 @@
 //! The playback controls: play, step, speed, clock, timeline, branches and undo.
 
+use crate::actions::keyboard_shortcuts::close_drop_down_around;
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
 use crate::state::lab_handle::{LabHandle, ViewVersion};
@@ -133,7 +134,8 @@ pub(crate) fn PlaybackControls(props: &Props) -> Html {
 fn by_hand(props: &Props) -> Html {
     let (lab, send) = (props.lab.clone(), props.send.clone());
     let is_holding = lab.read(|session| session.timeline().simulated_network().holding());
-    let onclick = move |_: MouseEvent| {
+    let onclick = move |event: MouseEvent| {
+        close_drop_down_around(&event);
         let (resumes, switch) =
             lab.read(|it| (it.timeline().is_step_by_step(), it.timeline().step_by_step_switch()));
         send.emit(UserAction::Do(Command::Intervene(switch)));

@@ -1,8 +1,8 @@
 //! The four views, and beside them the menu with the protocol's other pictures and the zoom.
 
-use super::{Handling, closest, zoom};
+use super::{Handling, zoom};
 use crate::actions::allowed::Inspection;
-use crate::actions::keyboard_shortcuts::focus;
+use crate::actions::keyboard_shortcuts::close_drop_down_around;
 use crate::actions::user_actions::{LowerView, UserAction};
 use crate::base::words;
 use crate::browser::run_chunks::{figures, sequence_diagram};
@@ -146,7 +146,7 @@ impl Handling {
 fn choose(stage: &Props, view: View) -> Callback<MouseEvent> {
     let (lab, send, writes_lines) = (stage.lab.clone(), stage.send.clone(), stage.writes_lines());
     Callback::from(move |event: MouseEvent| {
-        close(&event);
+        close_drop_down_around(&event);
         match view {
             View::Second(second) => send.emit(UserAction::ShowView(Some(second))),
             View::Picture(id) if writes_lines => send.emit(UserAction::WriteView(id)),
@@ -159,7 +159,7 @@ fn choose(stage: &Props, view: View) -> Callback<MouseEvent> {
 fn view_questions(stage: &Props) -> Html {
     let item = |id: &str, action: UserAction| {
         let onclick = stage.send.reform(move |event: MouseEvent| {
-            close(&event);
+            close_drop_down_around(&event);
             action.clone()
         });
         html! { <button type="button" {onclick}>{ words::plain(id) }</button> }
@@ -172,16 +172,6 @@ fn view_questions(stage: &Props) -> Html {
                 { item("page-compare-settings", UserAction::compare()) }
             }
         </div>
-    }
-}
-
-/// Closes the menu around a pressed item. After a key, the menu's button gets the focus back.
-pub(super) fn close(event: &MouseEvent) {
-    let Some(menu) = closest(event, ".view-menu") else { return };
-    // Fails for no name.
-    let _ = menu.remove_attribute("open");
-    if event.detail() == 0 {
-        focus(menu.first_element_child());
     }
 }
 

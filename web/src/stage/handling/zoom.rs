@@ -1,7 +1,8 @@
 //! Zooming and panning: the wheel and the buttons. Within another page or a text, the stage leaves
 //! the plain wheel and a finger's way up and down to the scrolling of that page.
 
-use super::{Handling, HandlingProps, Msg, view_menu};
+use super::{Handling, HandlingProps, Msg};
+use crate::actions::keyboard_shortcuts::close_drop_down_around;
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
 use crate::diagram::geometry::{Point, Rect};
@@ -96,11 +97,11 @@ pub(super) fn view_buttons(ctx: &Context<Handling>, zoom: f32) -> Html {
         }
     };
     let show_all = ctx.link().callback(|event: MouseEvent| {
-        view_menu::close(&event);
+        close_drop_down_around(&event);
         Msg::Zoom(0.0)
     });
     let put_back = move |event: MouseEvent| {
-        view_menu::close(&event);
+        close_drop_down_around(&event);
         (0..).map(NodeId).take(count).for_each(|node| lab.put_node_back(node));
         send.emit(UserAction::Redraw);
     };
