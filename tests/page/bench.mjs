@@ -220,9 +220,8 @@ async function largeRuns(browser, site, t) {
     await close();
   };
   const gossip = await openAt(browser, site, t, "p=rumour&scene=sandbox&n=1000", SPREADING_MS);
-  for (const name of ["Partition", "Split in half"]) {
-    await gossip.page.locator(".tools-area").getByRole("button", { name }).click();
-  }
+  await gossip.page.locator(".tools-area").getByRole("button", { name: "Partition" }).click();
+  await gossip.page.getByRole("button", { name: "Split in half" }).click();
   await gossip.page.locator(".tool.heal").waitFor();
   await measure(gossip, "1000 gossiping nodes, partitioned");
   const raft = await openAt(browser, site, t, "p=raft&n=5", 600_000);

@@ -17,7 +17,8 @@ const overlap = (a, b) =>
   a.left < b.right - 1 && b.left < a.right - 1 && a.top < b.bottom - 1 && b.top < a.bottom - 1;
 
 /** Runs in the page: what a screen reader is told of the nodes and of the moment. */
-const moment = () => [...document.querySelectorAll(".node-button, .sentence, .clock")]
+const moment = () => [".node-button", ".sentence", ".clock"]
+  .flatMap((selector) => [...document.querySelectorAll(selector)])
   .map((it) => it.getAttribute("aria-label") ?? it.textContent);
 
 const nodeLabels = () =>
@@ -142,10 +143,10 @@ async function playsASwarm({ tab, site }) {
   for (const other of [".legend", ".curve"]) {
     assert.ok(!overlap(cells, await tab.box(other)), `the cells cover ${other}`);
   }
-  const [chart, stage] = [await tab.box(".curve"), await tab.box(".stage")];
+  const [chart, stage] = [await tab.box(".curve"), await tab.box(".stage-area")];
   assert.ok(chart.height > 60 && chart.bottom <= stage.bottom, `the chart ends at ${chart.bottom}`);
-  await tab.click(".column-panel button", "Settings");
-  await tab.waitFor(".swarm input[type=number]");
+  await tab.click(".tab", "Setup");
+  await tab.waitFor(".tab-panel input[type=number]");
   const hidden = await tab.evaluate(() => [...document.querySelectorAll("input[type=number]")]
     .filter((it) => it.scrollWidth > it.clientWidth).map((it) => it.value));
   assert.deepEqual(hidden, [], "no digit of a setting is cut off");

@@ -11,6 +11,7 @@ import { holdChunk } from "./timing.mjs";
 const SCRIPT = "raft\nn1 times out\n> One.\nwrite x=1 at n1\n> Two.\ncrash n3\n> Three.\n";
 const PLAYGROUND = "p=raft&scene=sandbox&t=100000";
 const SWARM = "p=rumour&scene=ten-thousand&t=1000000";
+const EDITOR = ".script-field";
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true };
 
 async function open(t, fragment, options = {}) {
@@ -21,9 +22,9 @@ async function open(t, fragment, options = {}) {
 const follow = (user, fragment) =>
   user.page.evaluate((hash) => { location.hash = hash; }, fragment);
 
-async function openTab(user, name) {
-  await user.page.locator(".column-tabs").getByRole("button", { name }).click();
-  await user.page.locator(".column-tabs [aria-current]", { hasText: name }).waitFor();
+async function openSection(user, name) {
+  await user.page.locator(".sections").getByRole("button", { name }).click();
+  await user.page.locator(".sections [aria-current]", { hasText: name }).waitFor();
 }
 
 /** The nodes' states, and the caption and the time as far as the screen has them. */
@@ -36,10 +37,24 @@ async function shown(user) {
 
 /** The moment of the run, as the tab *Ask* names it. It leads back to `tab`. */
 async function askedMoment(user, tab) {
-  await openTab(user, "Ask");
+  await openSection(user, "Ask");
   const text = await user.page.getByText(/^The state of the run at/).innerText();
-  await openTab(user, tab);
+  await openSection(user, tab);
   return Number(/[\d.]+/.exec(text)?.[0]);
+}
+
+/** Waits until *Setup* says where the playground's run began. */
+const waitForOrigin = async (user, text) =>
+  (await user.openTab("Setup")).locator(".run-origin").getByText(text).waitFor();
+
+/** Leaves a run that began elsewhere for the fresh playground. */
+async function startFresh(user) {
+  const origin = user.page.locator(".run-origin");
+  await user.openTab("Setup");
+  await user.press("Fresh playground");
+  await origin.waitFor({ state: "detached" });
+  await user.openTab("Setup");
+  assert.equal(await origin.count(), 0);
 }
 
 async function crash(user, node) {
@@ -78,8 +93,8 @@ const DEPARTURES = [
   { to: "h1:has-text('Two phases')", go: (user) => openStory(user.page, "Paxos", "Two phases") },
   { to: "h1:has-text('Echo')", go: (user) => follow(user, "p=echo&scene=playground") },
   { to: "h1:has-text('Paxos')", go: (user) => user.dropFile("paxos\n> A file.\n") },
-  { to: ".page.swarm", go: (user) => follow(user, SWARM) },
-  { to: ".with-script", go: (user) => follow(user, "write") },
+  { to: ".swarm-stage", go: (user) => follow(user, SWARM) },
+  { to: EDITOR, go: (user) => follow(user, "write") },
 ];
 
 for (const kind of ["tour", "story", "script"]) {
@@ -89,9 +104,9 @@ for (const kind of ["tour", "story", "script"]) {
     const tab = kind === "tour" ? "Tour" : "Stories";
     const seconds = await askedMoment(user, tab);
     assert.deepEqual(await shown(user), before);
-    await openTab(user, "Ask");
-    await openTab(user, "Playground");
-    await user.page.locator(".run-origin").getByText(/^From “/).waitFor();
+    await openSection(user, "Ask");
+    await openSection(user, "Playground");
+    await waitForOrigin(user, /^From “/);
     await user.page.getByText(/counts these goals only in a fresh playground/).waitFor();
     const roles = (nodes) => nodes.map((node) => node.role);
     assert.deepEqual(roles(await user.nodes()), roles(before.nodes));
@@ -99,14 +114,13 @@ for (const kind of ["tour", "story", "script"]) {
     await crash(user, "n2");
     const changed = await shown(user);
     assert.equal(await askedMoment(user, "Playground"), seconds);
-    await openTab(user, tab);
+    await openSection(user, tab);
     assert.deepEqual(await shown(user), before);
-    await openTab(user, "Playground");
+    await openSection(user, "Playground");
     assert.deepEqual(await shown(user), changed);
-    await user.press("Fresh playground");
-    await user.page.locator(".run-origin").waitFor({ state: "detached" });
+    await startFresh(user);
     assert.equal(await user.page.locator(".not-counted").count(), 0);
-    await openTab(user, tab);
+    await openSection(user, tab);
     assert.deepEqual(await shown(user), before);
     await user.press("Stories");
     await user.page.getByRole("dialog").getByText("Three data centres").first().waitFor();
@@ -123,7 +137,7 @@ for (const [kind, start] of Object.entries(SCREENS)) {
     const before = await shown(user);
     const tab = { playground: "Playground", tour: "Tour" }[kind] ?? "Stories";
     const seconds = await askedMoment(user, tab);
-    for (const { to, go } of DEPARTURES.filter((it) => it.to !== `.with-${kind}`)) {
+    for (const { to, go } of DEPARTURES.filter((it) => kind !== "script" || it.to !== EDITOR)) {
       await go(user);
       await user.page.locator(to).waitFor({ state: "attached" });
       await openRecent(user.page, /^Raft/);
@@ -138,7 +152,7 @@ for (const [kind, start] of Object.entries(SCREENS)) {
 test("the browser's Back keeps Undo, and a reload keeps the way back", async (t) => {
   const user = await SCREENS.story(t);
   await crash(user, "n2");
-  await openTab(user, "Playground");
+  await openSection(user, "Playground");
   const before = await shown(user);
   await user.press("Map");
   await user.page.locator(".with-map").waitFor();
@@ -149,8 +163,7 @@ test("the browser's Back keeps Undo, and a reload keeps the way back", async (t)
   await user.page.locator(".with-map").waitFor({ state: "detached" });
   assert.deepEqual(await shown(user), before);
   assert.ok(await user.button("Undo").isEnabled());
-  await user.press("Fresh playground");
-  await user.page.locator(".run-origin").waitFor({ state: "detached" });
+  await startFresh(user);
   await user.reload();
   await openRecent(user.page);
   await user.button("You crashed n2.").waitFor();
@@ -161,13 +174,14 @@ test("a protocol's name resumes its last visit as it was left, also after a relo
   const user = await SCREENS.story(t);
   const { page } = user;
   const openProtocol = (name) => page.getByRole("banner").getByRole("link", { name }).click();
-  await user.press("Details");
+  await user.openTab("Guarantees");
   const before = await shown(user);
   await follow(user, "p=paxos&scene=playground");
   await user.heading(/Paxos/).waitFor();
-  assert.equal(await page.locator(".column-panel").count(), 0, "Details stays in its visit");
+  const guarantees = page.getByRole("region", { name: "Guarantees" });
+  assert.equal(await guarantees.count(), 0, "the open tab stays in its visit");
   await openProtocol("Raft");
-  await page.getByRole("region", { name: "Details" }).waitFor();
+  await guarantees.waitFor();
   assert.deepEqual(await shown(user), before);
   await user.reload();
   await openProtocol("Paxos");
@@ -181,7 +195,10 @@ test("Back restores a text's position and folds, and the step of a trace", async
   const user = await open(t, PLAYGROUND, { viewport: { width: 1280, height: 500 } });
   const { page } = user;
   await user.dropFile(await readFile(new URL("../../examples/order.log", import.meta.url), "utf8"));
-  await page.locator(".playground").waitFor({ state: "detached" });
+  await page.locator(".panel.recording").waitFor();
+  // In so low a window, the trace's sequence has the whole stage.
+  await page.locator(".space-time").waitFor();
+  await user.chooseView("Graph");
   await user.press("One step forward");
   const trace = await shown(user);
   await follow(user, "c=quorum");
@@ -216,35 +233,35 @@ test("a crash on the first screen can be undone in the playground", async (t) =>
 slowTest("the tabs and their column stay while the playground is loading", async (t) => {
   const user = await SCREENS.story(t);
   const arrive = await holdChunk(user.page, "playground_panel");
-  const tabs = user.page.locator(".column-tabs");
+  const tabs = user.page.locator(".sections");
   const before = await tabs.boundingBox();
-  await openTab(user, "Playground");
+  await openSection(user, "Playground");
   assert.deepEqual(await tabs.boundingBox(), before);
   await arrive();
-  await user.button("Fresh playground").waitFor();
+  await user.page.locator(".playground").waitFor();
   assert.deepEqual([await tabs.boundingBox(), user.pageErrors], [before, []]);
 });
 
 slowTest("a tour that has not begun leads to the fresh playground", async (t) => {
   const user = await open(t, "tour=raft");
-  await openTab(user, "Playground");
+  await openSection(user, "Playground");
   await user.page.waitForURL(/scene=sandbox/);
-  await openTab(user, "Tour");
+  await openSection(user, "Tour");
   await follow(user, "tour=raft&chapter=3");
   await user.page.locator(".tour-chapters [aria-current]", { hasText: "3" }).waitFor();
-  await openTab(user, "Playground");
-  await user.page.getByText("From “Tour: Raft”").waitFor();
+  await openSection(user, "Playground");
+  await waitForOrigin(user, "From “Tour: Raft”");
 });
 
 slowTest("a swarm goes on in the playground, and returns to its story", async (t) => {
   const user = await open(t, PLAYGROUND);
   await follow(user, SWARM);
-  const clock = user.page.locator(".swarm .clock");
+  const clock = user.page.locator(".page:has(> .swarm-stage) .clock");
   await clock.getByText(/10/).waitFor({ state: "attached" });
   const before = await clock.textContent();
-  await openTab(user, "Playground");
-  await user.page.getByText("From “Ten thousand nodes”").waitFor();
-  await openTab(user, "Stories");
+  await openSection(user, "Playground");
+  await waitForOrigin(user, "From “Ten thousand nodes”");
+  await openSection(user, "Stories");
   await clock.getByText(before, { exact: true }).waitFor({ state: "attached" });
   assert.deepEqual(user.pageErrors, []);
 });

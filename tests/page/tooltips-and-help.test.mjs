@@ -97,21 +97,22 @@ test("the answer to Why? is in sight beside a story", async (t) => {
   const answer = user.page.getByRole("region", { name: "Why?" });
   await answer.getByRole("listitem").first().waitFor();
   const { x, width } = await answer.boundingBox();
-  assert.ok(x >= 330 && x + width <= 1280 && width > 300, `from ${x}, ${width} wide`);
+  const stage = await user.page.locator(".stage-area").boundingBox();
+  assert.ok(x >= 0 && x + width <= stage.x && width > 300, `from ${x}, ${width} wide`);
   assert.equal(await user.page.evaluate(() => document.querySelector(".page").scrollLeft), 0);
 });
 
-test("the details open without touching the clock, and show the latest events", async (t) => {
+test("Events opens without touching the clock, and shows the latest events", async (t) => {
   const { user } = await open(t);
   const clock = user.page.locator(".clock");
   const before = await clock.innerText();
-  await user.press("Details");
-  const events = user.page.getByRole("region", { name: "Events" }).getByRole("listitem");
+  const panel = await user.openTab("Events");
+  const events = panel.getByRole("listitem");
   await events.last().waitFor();
   assert.equal(await clock.innerText(), before);
   const { y, height } = await events.last().boundingBox();
-  const playback = await user.page.locator(".playback-controls").boundingBox();
-  assert.ok(y + height < playback.y, `the last event ends at ${y + height}`);
+  const around = await panel.boundingBox();
+  assert.ok(y >= around.y && y + height <= around.y + around.height, `the last event is at ${y}`);
 });
 
 slowTest("clients, their requests and the written values are in sight", async (t) => {

@@ -102,7 +102,7 @@ test("a recap offers the next tour, problems, stories and the playground", async
   for (const { id } of [RAFT, TOURS.at(-1)]) {
     await openRecap(id);
     await press(page, "Open the playground");
-    await page.locator(".with-playground").waitFor();
+    await page.locator(".guide .playground").waitFor();
   }
   assert.deepEqual(pageErrors, []);
 });
@@ -161,8 +161,11 @@ test("progress of release 4436e28d keeps its chapter and its ticks", async (t) =
     assert.equal(await chapters(page), expected, record);
     await page.reload();
     assert.equal(await chapters(page), expected, record);
-    const link = page.locator(`.header-bar [href="#tour=${id}"]`);
-    assert.equal(await link.count(), record.startsWith("finished") ? 0 : 1, record);
+    // The protocol's name is in the header, and once more in the menu that a phone has for it.
+    for (const parent of [".header-bar >", ".mode-menu"]) {
+      const link = page.locator(`${parent} [href="#tour=${id}"]`);
+      assert.equal(await link.count(), record.startsWith("finished") ? 0 : 1, record);
+    }
   }
   assert.deepEqual(pageErrors, []);
 });

@@ -116,7 +116,7 @@ for (const [tour, input] of NIGHTLY ? AT_NIGHT : BY_DAY) {
     assert.deepEqual(await axeViolations(page), []);
     await page.locator(`${MAIN}:not([aria-disabled])`).waitFor();
     await press(page, await has(".tour-offers > button") ? ".tour-offers > button" : MAIN);
-    await page.locator(".with-playground").waitFor();
+    await page.locator(".guide .playground").waitFor();
     assert.equal(await page.locator(`.header-bar ${link}`).count(), 0, "it is finished");
     assert.deepEqual(pageErrors, []);
   });
@@ -143,8 +143,8 @@ test("a tour remembers its step, and Back crosses its scripts", async (t) => {
 test("Playground leads to Raft while its tour shows another protocol", async (t) => {
   const script = scriptsOf("raft").find(({ text }) => !/^raft /m.test(text));
   const { page } = await open(t, "", PHONE, script, 1);
-  await page.locator(".menu-button").tap();
-  await page.getByRole("dialog").getByRole("button", { name: "Playground" }).tap();
+  await page.locator(".mode-menu > summary").tap();
+  await page.locator(".mode-menu").getByRole("button", { name: "Playground" }).tap();
   await page.waitForURL(/p=raft/);
 });
 
@@ -269,7 +269,7 @@ test("Share offers the tour, its chapter, and its script", async (t) => {
   const [{ title }] = scriptsOf("paxos").filter(({ chapter }) => chapter === 3);
   assert.ok((await text("Markdown")).includes(`\ntitle ${title}\n`));
   await page.getByRole("button", { name: "Edit the captions" }).click();
-  await page.locator(".with-script").getByText(`title ${title}`).waitFor();
+  await page.locator(".script-field").getByText(`title ${title}`).waitFor();
 });
 
 const KEYS = ["PageDown", "PageDown", "PageUp", "Space", "ArrowRight", "ArrowLeft", "End", "Home",

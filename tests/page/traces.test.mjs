@@ -5,6 +5,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { button, download, drop, visit } from "./course-user.mjs";
 import { axeViolations, servePage, slowTest } from "./harness.mjs";
+import { openTab } from "./menus.mjs";
 import { browser } from "./shared-browser.mjs";
 
 const example = (name) => readFileSync(new URL(`../../examples/${name}`, import.meta.url), "utf8");
@@ -21,9 +22,11 @@ test("a log and a history open as recordings, which neither branch nor become li
   await page.locator(".space-time .labels").getByText("hears that there is no book").waitFor();
   assert.match(await page.locator(".clock").first().innerText(), /^step \d+$/);
   assert.equal(await button(page, "Crash").isVisible(), false);
-  await page.locator(".tools .view-menu > summary").click();
-  assert.deepEqual(await page.locator(".lower-views button").allInnerTexts(),
-    ["Space-time diagram", "Clients"]);
+  assert.equal(await page.getByRole("region", { name: "Playground" }).count(), 0);
+  assert.deepEqual(await page.locator(".views button").allInnerTexts(), ["Graph", "Sequence"]);
+  await page.locator(".view-menu > summary").click();
+  assert.deepEqual(await page.locator(".view-menu").getByRole("button").allInnerTexts(),
+    ["Clients", "Why?", "Zoom in on the diagram", "Zoom out of the diagram"]);
   await page.keyboard.press("Escape");
   await button(page.locator(".sentence-bar"), "Why?").click();
   await page.locator(".cause-chain").getByText("store logs: has no copy left").waitFor();
@@ -54,7 +57,8 @@ slowTest("a scenario with something like a vector clock opens as a scenario", as
   await button(page, "Share").waitFor();
   const keys = '"format": 1, "protocol": "raft", "version": 1, "seed": 1, "config": {"servers": 3}';
   await drop(page, { "noted.json": `// note\n{${keys}, "title": "With a note"}` });
-  await page.getByText("From “With a note”").waitFor();
+  await page.getByRole("heading", { level: 1, name: /With a note/ }).waitFor();
+  await (await openTab(page, "Setup")).getByText("From “With a note”").waitFor();
   await drop(page, { "damaged.toml": `protocol = "raft"\ntitle = '{"n1":2}'\nseed = = 1` });
   await page.getByRole("alert").getByText(/line 3, column/).waitFor();
   assert.deepEqual(pageErrors, []);

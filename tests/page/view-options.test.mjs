@@ -19,7 +19,11 @@ test("with edit=0 neither buttons nor keys, gestures or files change the run", a
   await user.node(leader).click();
   const actions = user.scope.getByRole("group", { name: new RegExp(`^${leader} `) });
   assert.deepEqual(await actions.locator(".actions-row button").allInnerTexts(),
-    ["Details", "Why?", "Latest message to it"]);
+    ["Why?", "Latest message to it", "More"]);
+  await user.press("More");
+  await actions.locator(".card-state[aria-busy=false]").getByText("term").first().waitFor();
+  assert.equal(await actions.locator(".more-actions button, form, input, select").count(), 0);
+  assert.equal(await user.button("Setup").count(), 0);
   assert.equal(await user.button("Partition").isVisible(), false);
   const before = await user.link();
   const { keyboard } = user.page;

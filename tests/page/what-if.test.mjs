@@ -45,13 +45,14 @@ for (const [input, options, press] of [
     }
     await card.locator(".explanation", { hasText: "No leader can be elected." }).waitFor();
     await press(button("Pause"));
-    const { height } = await page.locator(".stage").boundingBox();
-    assert.ok(height >= stage.height, "the journal takes no space from the picture");
+    assert.deepEqual(await page.locator(".stage").boundingBox(), stage, "the picture stays");
     assert.deepEqual(await axeViolations(page), []);
     await press(button("Undo"));
     await button(/^n1, leader/).waitFor();
     await press(button("Why?"));
     await page.locator(".why").waitFor();
+    // On a phone, the answer has the place of the guide.
+    if (input === "phone") await press(button("Close “Why?”"));
     await press(button("Back to the tour"));
     await page.locator(".why").waitFor({ state: "detached" });
     assert.deepEqual(await step(), before);
@@ -94,7 +95,7 @@ test("a frame that only shows runs allows nothing but the tour's own move", asyn
   const [before, move] = [await step(), await card.locator(".your-move").innerText()];
   const wanted = `[aria-label^="${/Click (\w+)/.exec(move)?.[1]},"]`;
   await page.locator(`.node-button:not(${wanted})`).first().click();
-  await page.locator(".stage-answer", { hasText: "Not that one." }).waitFor();
+  await page.locator(".action-answer", { hasText: "Not that one." }).waitFor();
   assert.deepEqual(await step(), before);
   await page.locator(`.node-button${wanted}`).click();
   await card.getByText(move).waitFor({ state: "hidden" });
