@@ -121,7 +121,6 @@ page-message = { $message }, { $from } → { $to }
 
 # Tools
 page-tools = Tools
-page-actions-more = More
 # These five labels share one row on a phone, which has space for about 40 letters.
 page-tool-cut = Partition
 page-tool-crash = Crash
