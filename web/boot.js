@@ -23,6 +23,9 @@ const loader = globalThis.faultlineLoader = {
   parsed,
   script: () => parsed.then(() => import(new URL(meta("page-script"), location.href))),
   program: () => parsed.then(() => loader.read(meta("page-program"))).then(WebAssembly.compile),
+  starts: () => loader.addStyles("typeface.css"),
+  addStyles: (href) => document.head.append(
+    Object.assign(document.createElement("link"), { rel: "stylesheet", href })),
   async read(name) {
     const response = await fetch(name);
     if (!response.ok) throw new Error(`${name}: ${response.status}`);
@@ -183,7 +186,7 @@ async function start() {
     applyTheme();
     const shell = parsed.then(prepareShell).then(styled);
     const [program, script] = await Promise.all([loader.program(), loader.script(), shell]);
-    loader.starts?.();
+    loader.starts();
     await script.default({ module_or_path: program });
   } catch (error) {
     if (/Compile|Syntax/.test(error.name)) showTooOld();

@@ -6,6 +6,7 @@ import { cpSync, mkdirSync, writeFileSync } from "node:fs";
 import { join, posix, relative, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { minifiedStyles, requirePackage, source } from "../../web/pack/tools.mjs";
+import { writeFonts } from "../../web/pack/typeface.mjs";
 import { inOrder, inRepo, pagesUnder, pathInManual, readContents, titleOf } from "./contents.mjs";
 import { layout } from "./layout.mjs";
 import { escaped, listing, listingPath, render, sectionsOf } from "./markdown.mjs";
@@ -73,7 +74,7 @@ function writeFiles(folder, { copies, examples }) {
   copy("web/static/icon.svg", "icon.svg");
   copy("packages/manual/manual.js", "manual.js");
   const styles = source("web/styles/tokens.css") + source("packages/manual/manual.css");
-  writeFileSync(join(folder, "manual.css"), minifiedStyles(styles));
+  writeFileSync(join(folder, "manual.css"), writeFonts(folder) + minifiedStyles(styles));
 }
 
 /**

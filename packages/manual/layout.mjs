@@ -8,7 +8,7 @@ import { escaped, relativeUrl } from "./markdown.mjs";
 
 /** Nothing is requested from another site. */
 const POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; " +
-  "img-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'none'";
+  "img-src 'self'; font-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'none'";
 
 /** @type {(path: string, entry: Entry, attributes?: string) => string} */
 const linkTo = (path, { file, title }, attributes = "") =>

@@ -16,7 +16,7 @@ async function fileOf(folder, release, name) {
   if (release !== "next") return readFile(join(folder, name));
   if (name.endsWith(".js.gz")) return gzipSync(await fileOf(folder, release, name.slice(0, -3)));
   const content = await readFile(join(folder, renamed(name)));
-  if (name !== "index.html") return name.endsWith(".js") ? renamed(`${content}`) : content;
+  if (name !== "index.html") return /\.(js|css)$/.test(name) ? renamed(`${content}`) : content;
   const script = await readFile(join(folder, /page-\w+\.js/.exec(content)[0]), "utf8");
   return renamed(`${content}`).replace(policyHash(script), policyHash(renamed(script)));
 }

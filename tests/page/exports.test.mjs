@@ -107,6 +107,8 @@ test("a picture can leave out its caption and background, and is also a vector P
     const pdf = bytes.toString("latin1");
     assert.equal(name, "the-first-leader.pdf");
     assert.match(pdf, /^%PDF-[^]*\(n5\) Tj/);
+    assert.match(pdf, /\/FontName \/Arimo-Bold[^]*\/FontFile2/);
+    assert.equal(svg.match(/@font-face.*base64,d09GR/g).length, 2, "regular and bold Latin");
     return {
       captions: [/The first leader.*<\/text>/.test(svg), /^(\(Raft|<52616674).* Tj$/m.test(pdf)],
       backgrounds: [svg.includes('<rect width="100%"'), /^0 0 \S+ \S+ re$/m.test(pdf)],

@@ -8,7 +8,10 @@ import { CONTENT_TYPES, DIST, listenFarAway, openMonitoredPage } from "./harness
 import { tourLink } from "./page-object.mjs";
 import { holdTimers } from "./timing.mjs";
 
-/** The page fetches its glossary, three chunks and its offline copy this long after it is built. */
+/**
+ * The page fetches its glossary, three chunks, its typeface and its offline copy this long after it
+ * is built.
+ */
 const GLOSSARY_DELAY_MS = 1_500;
 
 /** Brotli at the highest level. */

@@ -155,7 +155,7 @@ test("the first story has one obvious action, few controls and one typeface", as
   assert.deepEqual(await page.locator(".primary-button:visible").allInnerTexts(), ["Continue"]);
   const typefaces = await page.locator(":is(a, button, h2, p, text):visible").evaluateAll((all) =>
     all.map((it) => getComputedStyle(it).fontFamily.split(",")[0]));
-  assert.deepEqual([...new Set(typefaces)], ["Arial"]);
+  assert.deepEqual([...new Set(typefaces)], ["Arimo"]);
   assert.deepEqual(pageErrors, []);
 });
 

@@ -7,6 +7,7 @@ import { programOf, serveChangingSite } from "./changing-site.mjs";
 import { axeViolations, openMonitoredPage, serveHost, slowTest } from "./harness.mjs";
 import { PageUser, openStory, scenarioFragment } from "./page-object.mjs";
 import { browser, ownBrowser } from "./shared-browser.mjs";
+import { loadedFaces } from "./typeface.mjs";
 
 const WITH_WORKERS = { serviceWorkers: "allow" };
 const KEEP = "Keep everything for offline use";
@@ -49,6 +50,7 @@ test("after one visit a reload, the dialogs and what was opened need no network"
   await disconnect(site, user.page);
   await user.reload();
   await user.heading(/Two phases/).waitFor();
+  assert.deepEqual(await loadedFaces(user.page), ["Arimo 400", "Arimo 700"]);
   for (const name of ["Share", "Help"]) {
     await user.press(name);
     await user.scope.getByRole("dialog").waitFor();

@@ -7,33 +7,36 @@ import { test } from "node:test";
 import { axeViolations, servePage, slowTest } from "./harness.mjs";
 import { PageUser, scenarioFragment } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
+import { loadedFaces } from "./typeface.mjs";
 
 const FRAGMENT = `${scenarioFragment("leader-cut-off")}&t=545000`;
 const open = async (t, options) =>
   PageUser.open(t, browser, await servePage(t), { fragment: FRAGMENT, ...options });
 
-/** The tables of widths in the layout's source: a number for each character from the space on. */
+/** The widths in the layout's source: each character that has one, with its weight. */
 async function assumedWidths() {
-  const file = new URL("../../crates/drawing/picture/src/base/font.rs", import.meta.url);
+  const file = new URL("../../crates/drawing/picture/src/base/glyph_widths.rs", import.meta.url);
   const source = await readFile(file, "utf8");
-  const tables = source.matchAll(/(REGULAR|BOLD): \[u16; 95\] = \[([^\]]+)/g);
-  return Object.fromEntries([...tables].map(([, name, list]) =>
-    [name === "BOLD" ? "bold" : "normal", list.match(/\d+/g).map(Number)]));
+  const blocks = source.matchAll(/\{(\w+)\}', \[&\[([^\]]+)\], &\[([^\]]+)/g);
+  const all = [...blocks].flatMap(([, first, ...lists]) => lists.flatMap((list, isBold) =>
+    list.match(/\d+/g).map((width, place) =>
+      [String.fromCharCode(parseInt(first, 16) + place), isBold ? "bold" : "normal", +width])));
+  // A soft hyphen shows only at the end of a line.
+  return all.filter(([letter, , width]) => width > 0 && letter !== "\u00ad");
 }
 
-test("the widths that the layout assumes are those of the browser", async (t) => {
+test("the widths that the layout assumes are those of the typeface in the browser", async (t) => {
   const user = await open(t);
   const assumed = await assumedWidths();
-  assert.deepEqual(Object.values(assumed).map(({ length }) => length), [95, 95]);
-  const { letters, texts } = await user.page.evaluate((assumed) => {
+  assert.ok(assumed.length > 700);
+  assert.deepEqual(await loadedFaces(user.page), ["Arimo 400", "Arimo 700"], "only Latin");
+  const { letters, texts } = await user.page.evaluate(async (assumed) => {
+    await Promise.all([...document.fonts].map((face) => face.load()));
     const picture = document.querySelector(".picture");
     const context = document.createElement("canvas").getContext("2d");
-    const letters = Object.entries(assumed).flatMap(([weight, widths]) => {
+    const letters = assumed.map(([letter, weight, width]) => {
       context.font = `${weight} 1000px ${picture.getAttribute("font-family")}`;
-      return widths.map((width, place) => {
-        const letter = String.fromCharCode(32 + place);
-        return [`${weight} ${letter}`, width, context.measureText(letter).width];
-      });
+      return [`${weight} ${letter}`, width, context.measureText(letter).width];
     });
     const texts = [...picture.querySelectorAll("text")].map((text) => {
       const width = text.textLength.baseVal.value;

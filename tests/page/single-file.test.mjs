@@ -12,6 +12,7 @@ import { PageUser, openStory, scenarioFragment, tourLink } from "./page-object.m
 import { browser } from "./shared-browser.mjs";
 import { openShare, saveFile } from "./sharing.mjs";
 import { routeFromNow } from "./timing.mjs";
+import { loadedFaces } from "./typeface.mjs";
 
 const SLOT = '<script id="faultline-opens" type="application/json">';
 const PAXOS = scenarioFragment("two-phases", "paxos");
@@ -48,6 +49,7 @@ test("the file has all protocols and concepts, and requests nothing", async (t) 
   await user.heading(/Two phases/).waitFor();
   await user.press("Help");
   await user.scope.getByText("This file has everything in it").waitFor();
+  assert.ok((await loadedFaces(user.page)).includes("Arimo 700"));
   await user.closeDialog();
   await user.page.evaluate(() => { location.hash = "c=quorum"; });
   await user.heading(/Quorum/).waitFor();

@@ -40,7 +40,7 @@ const theme = EditorView.theme({
   ".failed-line": { background: tint("--bad"), boxShadow: "inset 3px 0 var(--bad)" },
   ".failure": {
     padding: "2px 8px 4px",
-    fontFamily: "system-ui, sans-serif",
+    fontFamily: "var(--typeface)",
     color: "var(--bad)",
     boxShadow: "inset 3px 0 var(--bad)",
   },

@@ -10,8 +10,10 @@ interface Loader {
   program(): Promise<WebAssembly.Module>;
   /** Where that script leaves its exports, in a site and in the single file. */
   exports?: object;
-  /** Called just before the program runs. */
-  starts?(): void;
+  /** Called just before the program runs. It sees to the typeface, for which nothing waits. */
+  starts(): void;
+  /** Adds a style sheet of the page. */
+  addStyles(name: string): void;
   /** A file of the page, unpacked. */
   read(name: string): Promise<ArrayBuffer>;
   text(name: string): Promise<string>;

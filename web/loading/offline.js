@@ -152,8 +152,8 @@ class Copy {
 
   /** @param {string} name */
   async keep(name) {
-    // The browser loads a script itself, and would not unpack it.
-    const isPacked = ALL.includes(name) && !name.endsWith(".js");
+    // The browser loads a script or a font itself, and would not unpack it.
+    const isPacked = ALL.includes(name) && !/\.(js|woff)$/.test(name);
     const response = await (isPacked ? this.site.request(name) : fetch(name));
     if (!response.ok) throw new Error(`${name}: ${response.status}`);
     await this.cache.put(name, response);

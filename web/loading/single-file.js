@@ -25,6 +25,15 @@ async function read(name) {
   return new Response(packed.pipeThrough(new DecompressionStream("gzip"))).arrayBuffer();
 }
 
+/** Adds the faces of the typeface. A damaged one leaves its characters to the system's fonts. */
+function typeface() {
+  for (const element of original.querySelectorAll("script[data-range]")) {
+    const { file = "", weight, range } = /** @type {HTMLElement} */ (element).dataset;
+    read(file).then((bytes) => new FontFace("Arimo", bytes, { weight, unicodeRange: range }).load())
+      .then((face) => document.fonts.add(face)).catch(() => {});
+  }
+}
+
 /** @returns {string[] | undefined} fragment, options and title, unless the slot is damaged */
 function readSlot() {
   try {
@@ -53,6 +62,7 @@ if (location.protocol === "about:") {
 globalThis.faultlineLoader = {
   script: async () => globalThis.faultlineLoader.exports,
   read,
+  starts: typeface,
   async program() {
     // Reading on without the slot would show another run than the file is for.
     const program = slot && await read("page.wasm").catch(() => {});

@@ -8,7 +8,7 @@
 const SLOW_MS = 150;
 /** A server on this machine that has answered within this time is not behind a slow tunnel. */
 const NEAR_MS = 100;
-/** The offline copy is begun this long after the start, with the glossary. */
+/** The offline copy and the typeface are begun this long after the start, with the glossary. */
 const OFFLINE_DELAY_MS = 1_500;
 /** How long the server has to say whether the site was updated. */
 const ANSWER_MS = 3_000;
@@ -256,6 +256,10 @@ async function runScript() {
 
 const script = () => (scriptExports ??= runScript());
 
+/** A font has no packed copy, and has the hash of its style sheet. @type {Loader["read"]} */
+const font = (name) => get(name.replace(".", /-\w+\./.exec(setting("typeface"))?.[0] ?? "."))
+  .then((response) => response.arrayBuffer());
+
 /** Begins the offline copy, unless that was done. If it fails, the page works as before. */
 function keepOffline() {
   if (canBeKept) {
@@ -272,8 +276,12 @@ globalThis.faultlineLoader = {
   starts() {
     find(".starting").remove();
     setTimeout(keepOffline, OFFLINE_DELAY_MS);
+    // From the offline copy, the typeface holds up nothing that the reader waits for.
+    const delay = canBeKept && navigator.serviceWorker.controller ? 0 : OFFLINE_DELAY_MS;
+    setTimeout(() => faultlineLoader.addStyles?.(setting("typeface")), delay);
   },
-  read: (name) => load(name.replace(/^concepts\//, conceptsFolder), bytesOf),
+  read: (name) => (name.endsWith(".woff") ? font(name)
+    : load(name.replace(/^concepts\//, conceptsFolder), bytesOf)),
   async editor() {
     await importFile(setting("editor"));
     keepOffline()?.then((it) => it?.keep(setting("editor"))).catch(() => {});

@@ -2,7 +2,8 @@
 //
 //     node web/pack/main.mjs FOLDER [target/page/chunks.txt FOLDER_OF_BUILD_SCRIPTS]
 //
-// A page without chunks stays as it is, and only gains the editor, the element and the single file.
+// A page without chunks stays as it is, and only gains the editor, the element, the typeface and
+// the single file.
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -11,6 +12,7 @@ import { writeElement } from "./element.mjs";
 import { readPlainPage } from "./plain-page.mjs";
 import { singleFile } from "./single-file.mjs";
 import { writeSite } from "./site.mjs";
+import { writeTypeface } from "./typeface.mjs";
 
 const [folder, chunks, builds] = process.argv.slice(2);
 writeFileSync(join(folder, EDITOR), await bundleEditor());
@@ -18,3 +20,4 @@ await writeElement(folder);
 const page = await readPlainPage(folder);
 writeFileSync(join(folder, "faultline.html"), await singleFile(page));
 if (chunks) await writeSite(folder, page, readFileSync(chunks, "utf8"), builds);
+else writeTypeface(folder);

@@ -2,7 +2,7 @@
 //
 //     node web/pack/quick.mjs editor|single-file FOLDER
 //
-// With the editor comes the other script that is not part of the program: the element.
+// With the editor comes all else that is not part of the program: the element and the typeface.
 
 import { renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -11,6 +11,7 @@ import { writeElement } from "./element.mjs";
 import { readPlainPage } from "./plain-page.mjs";
 import { singleFile } from "./single-file.mjs";
 import { replaced } from "./tools.mjs";
+import { writeTypeface } from "./typeface.mjs";
 
 const WATCH_SCRIPT = /<script src="\.\/watch\.js"[^>]*><\/script>/;
 
@@ -18,6 +19,7 @@ const [part, folder] = process.argv.slice(2);
 if (part === "editor") {
   writeFileSync(join(folder, EDITOR), await bundleEditor());
   await writeElement(folder);
+  writeTypeface(folder);
 } else {
   const page = await readPlainPage(folder);
   const html = await singleFile({ ...page, html: replaced(page.html, WATCH_SCRIPT, "") });

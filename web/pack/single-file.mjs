@@ -3,6 +3,7 @@
 
 import { EDITOR } from "./editor.mjs";
 import { allowing, asClassic, gzip, joined, replaced, source } from "./tools.mjs";
+import { faces } from "./typeface.mjs";
 
 /** What the file opens. `crates/lab/export/src/export/single_file.rs` fills it. */
 const SLOT = '<script id="faultline-opens" type="application/json">{}</script>';
@@ -18,15 +19,20 @@ export async function singleFile({ html, names, styles, read, packed }) {
     asClassic(String(read(names.script))),
     source("web/boot.js"),
   ]);
-  const files = [...packed, [EDITOR, await gzip(read(EDITOR))]].map(([name, content]) => {
-    const file = name === names.program ? "page.wasm" : name;
-    const base64 = content.toString("base64");
-    return `<script type="application/gzip" data-file="${file}">${base64}</script>\n`;
-  });
+  /** @type {(file: string, content: Buffer, attributes?: string) => string} */
+  const element = (file, content, attributes = "") => '<script type="application/gzip" ' +
+    `${attributes}data-file="${file}">${content.toString("base64")}</script>\n`;
+  const files = [...packed, [EDITOR, await gzip(read(EDITOR))]].map(([name, content]) =>
+    element(name === names.program ? "page.wasm" : name, content));
+  for (const { file, weight, range, content } of faces()) {
+    const descriptors = `data-weight="${weight}" data-range="${range}" `;
+    files.push(element(file, await gzip(content), descriptors));
+  }
   const icon = `data:image/svg+xml;base64,${read(names.icon).toString("base64")}`;
   let page = allowing(allowing(html, "script", script), "style", styles);
   page = allowing(page, "script", String(read(EDITOR)));
-  page = replaced(page, " connect-src 'self'; frame-src 'self';", "").replaceAll(" 'self'", "");
+  page = replaced(page, " connect-src 'self'; frame-src 'self'; font-src 'self';", "");
+  page = page.replaceAll(" 'self'", "");
   page = replaced(page, `./${names.icon}`, icon);
   page = replaced(page, /<p class="slow-start">.*?<\/p>/, CUT_OFF);
   page = replaced(page, "</head>", `\n${SLOT}\n<style>${styles}</style></head>`);

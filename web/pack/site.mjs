@@ -10,6 +10,7 @@ import { renderOpenings, tourIds } from "./openings.mjs";
 import {
   allowing, asClassic, gzip, joined, minified, nameHash, replaced, requirePackage, source,
 } from "./tools.mjs";
+import { writeHashedTypeface } from "./typeface.mjs";
 
 /** @typedef {import("./plain-page.mjs").PlainPage} PlainPage */
 
@@ -38,6 +39,8 @@ export async function writeSite(folder, page, chunks, builds) {
   const { concepts, bytes } = writePacked(folder, page);
   const editor = add("editor", "js", String(page.read(EDITOR)));
   bytes[editor] = (await gzip(page.read(EDITOR))).length;
+  const { sheet: typeface, bytes: fonts } = writeHashedTypeface(folder);
+  Object.assign(bytes, fonts);
   for (const name of [names.boot, names.script, names.styles, EDITOR]) rmSync(join(folder, name));
 
   const boot = await joined([...START_SCRIPTS.map(source), linkTitleScript()]);
@@ -51,8 +54,9 @@ export async function writeSite(folder, page, chunks, builds) {
   const script = add("page", "js", scriptText);
   write(`${script}.gz`, await gzip(page.read(script)));
 
-  const start = [names.program, script, names.icon, startLate, fallback, sheet];
-  const basic = basicFiles(bytes, chunks);
+  const latin = Object.keys(fonts).filter((name) => name.includes("-latin-"));
+  const start = [names.program, script, names.icon, startLate, fallback, sheet, typeface, ...latin];
+  const basic = [...basicFiles(bytes, chunks), ...Object.keys(fonts)];
   const manifest = JSON.stringify({ start, basic, bytes });
   const keeper = replaced(source("web/loading/offline.js"), 'JSON.parse("{}")', manifest);
   // Its name stands for the release, so it also changes with the page around the program.
@@ -61,7 +65,7 @@ export async function writeSite(folder, page, chunks, builds) {
   write("service-worker.js", await joined([source("web/loading/service-worker.js")]));
 
   const settings =
-    { script, program: names.program, bytes: program.length, concepts, offline, editor };
+    { script, program: names.program, bytes: program.length, concepts, offline, editor, typeface };
   const head = [
     ...Object.entries(settings).map(([key, it]) => `<meta name="page-${key}" content="${it}"/>`),
     `<meta name="page-openings" content="${[openingsHash, ...tourIds()].join(" ")}"/>`,

@@ -1,5 +1,5 @@
-// The last step of a build by Trunk: adds the editor, the element and the manual, and lets Trunk's
-// own script reload the page.
+// The last step of a build by Trunk: adds the editor, the element, the typeface and the manual, and
+// lets Trunk's own script reload the page.
 
 import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { EDITOR, bundleEditor } from "./editor.mjs";
 import { writeElement } from "./element.mjs";
 import { replaced } from "./tools.mjs";
+import { writeTypeface } from "./typeface.mjs";
 
 /** Trunk puts this on its inline script, and its server replaces it with a fresh nonce. */
 const NONCE = "{{__TRUNK NONCE__}}";
@@ -15,6 +16,7 @@ const folder = process.env.TRUNK_STAGING_DIR;
 if (!folder) throw new Error("Trunk runs this script, and names the folder in TRUNK_STAGING_DIR");
 writeFileSync(join(folder, EDITOR), await bundleEditor());
 await writeElement(folder);
+writeTypeface(folder);
 execFileSync(process.execPath, ["packages/manual/build.mjs", join(folder, "manual")]);
 
 const index = join(folder, "index.html");

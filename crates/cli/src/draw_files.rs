@@ -40,7 +40,7 @@ pub(crate) fn write_still(
         }
         _ => {
             file_ending::warn_unless(Format::Svg, "picture", file);
-            still.svg(style).into()
+            faultline_render::svg(&still.svg(style)).into()
         }
     };
     out.files.write(file, bytes).map(|()| ExitStatus::Success)

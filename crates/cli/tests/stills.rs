@@ -192,20 +192,21 @@ fn a_pdf_embeds_its_fonts_and_has_chinese_as_text_if_the_system_has_a_font_for_i
 
 #[test]
 #[cfg(target_os = "linux")]
-fn without_fonts_a_pdf_has_the_standard_ones_and_a_png_is_refused() {
+fn a_system_without_fonts_gets_pictures_in_the_bundled_typeface() {
     let (folder, settings) = (temporary("no-fonts"), temporary("no-fonts.conf"));
     std::fs::create_dir_all(&folder).expect("it can be made");
     std::fs::write(&settings, format!("<fontconfig><dir>{folder}</dir></fontconfig>"))
         .expect("it can be written");
-    for (name, code) in [("bare.pdf", 0), ("bare.png", 2)] {
+    let draw = |name: &str| {
         let mut program = Command::new(env!("CARGO_BIN_EXE_faultline"));
-        program.args(["draw", PAXOS, "--steps", "-o", &temporary(name)]);
+        program.args(["draw", PAXOS, "--step", "1", "--view", "log", "-o", &temporary(name)]);
         let said = program.env("FONTCONFIG_FILE", &settings).output().expect("it runs");
-        assert!(String::from_utf8_lossy(&said.stderr).contains("has no font"));
-        assert_eq!(said.status.code(), Some(code));
-    }
-    let pdf = std::fs::read(temporary("bare.pdf")).expect("it is written");
-    assert!(String::from_utf8_lossy(&pdf).contains("(P1) Tj"));
+        assert_eq!((said.status.code(), &*String::from_utf8_lossy(&said.stderr)), (Some(0), ""));
+        String::from_utf8_lossy(&std::fs::read(temporary(name)).expect("it is there")).into_owned()
+    };
+    assert!(draw("bare.png").contains("PNG"));
+    assert!(draw("bare.pdf").contains("+Arimo-Regular"));
+    assert!(draw("bare.svg").contains("@font-face{font-family:Arimo;"));
 }
 
 #[test]

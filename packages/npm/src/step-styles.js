@@ -1,7 +1,7 @@
 // The styles of `steps.js`. Sizes and colours are those of `web/src/figure/figure.css` and
 // `wanted_height` in `web/src/opening/frame.rs`, so that the live figure takes over unnoticed.
 
-const OWN_TEXT = `font: 16px/1.4 Arial, "Liberation Sans", Helvetica, sans-serif;
+const OWN_TEXT = `font: 16px/1.4 Arimo, Arial, sans-serif;
   text-align: start; letter-spacing: normal; text-shadow: none; white-space: normal;
   overflow-wrap: anywhere`;
 

@@ -45,6 +45,10 @@ extern "C" {
     #[wasm_bindgen(js_name = reloadIfUpdated)]
     pub(crate) fn reload_if_updated(fragment: &str);
 
+    /// A file of the page, as an `ArrayBuffer`.
+    #[wasm_bindgen(catch)]
+    pub(crate) async fn read(name: &str) -> Result<JsValue, JsValue>;
+
     #[wasm_bindgen(catch)]
     async fn text(name: &str) -> Result<JsValue, JsValue>;
 

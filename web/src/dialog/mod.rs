@@ -25,6 +25,7 @@ pub(crate) mod share;
 mod system_search;
 mod thumbnails;
 pub(crate) mod partition;
+pub(crate) mod typeface;
 
 use crate::actions::user_actions::{Dialog, UserAction};
 use crate::base::words;

@@ -1,6 +1,7 @@
 //! The diagram as a picture for slides.
 
 use super::documents::call;
+use super::typeface::with_typeface;
 use crate::browser::page_url;
 use crate::browser::run_chunks::loaded_figures;
 use crate::opening::local_files;
@@ -92,7 +93,7 @@ pub(super) fn new_canvas() -> Result<HtmlCanvasElement, JsValue> {
 pub(super) async fn load_image(svg: &str) -> Result<HtmlImageElement, JsValue> {
     let kind = BlobPropertyBag::new();
     kind.set_type("image/svg+xml");
-    let parts = Array::of1(&JsValue::from_str(svg));
+    let parts = Array::of1(&JsValue::from_str(&with_typeface(svg).await));
     let blob = Blob::new_with_str_sequence_and_options(&parts, &kind)?;
     let address = Url::create_object_url_with_blob(&blob)?;
     let image = HtmlImageElement::new()?;

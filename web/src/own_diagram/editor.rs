@@ -8,6 +8,7 @@ use crate::base::words;
 use crate::browser::clock::now_ms;
 use crate::browser::crash_guard::{CrashGuard, has_crashed};
 use crate::dialog::picture_export::{save_as_png, theme};
+use crate::dialog::typeface::with_typeface;
 use crate::opening::local_files;
 use crate::state::diagram_drafts::{self, DiagramText};
 use crate::state::drafts::{DraftKind, OpenDraft};
@@ -267,7 +268,7 @@ impl Editor {
         spawn_local(async move {
             let saved = match ending {
                 ".png" => save_as_png(&name, &svg, sharpness).await,
-                _ => local_files::save(&name, &svg),
+                _ => local_files::save(&name, &with_typeface(&svg).await),
             };
             if saved.is_none() {
                 send.emit(UserAction::Banner(Some(words::plain("page-cannot-save"))));

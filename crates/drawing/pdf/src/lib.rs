@@ -1,10 +1,10 @@
 //! Paints a picture as a vector PDF of one page, for LaTeX.
 //!
-//! The page has the size of the picture. Unless the caller brings a [`Typesetter`], texts use the
-//! standard fonts that every PDF reader has, and no font is embedded.
+//! The page has the size of the picture. The caller chooses the fonts, with a [`Typesetter`].
 
 #![forbid(unsafe_code)]
 
+mod bundled;
 mod icons;
 mod stencils;
 mod text;

@@ -39,8 +39,8 @@ pub struct Stencils<F> {
 
 impl<F: FnMut(&Lettering) -> Option<Vec<u8>>> Stencils<F> {
     /// `draw` returns the red, green, blue and alpha of each dot of a line, row by row.
-    pub fn new(draw: F) -> Self {
-        Self { standard: StandardFonts::default(), draw, stencils: Vec::new() }
+    pub fn new(standard: StandardFonts, draw: F) -> Self {
+        Self { standard, draw, stencils: Vec::new() }
     }
 
     /// The index of the stencil for a line; `None` if it cannot be drawn.
@@ -119,7 +119,8 @@ mod tests {
     /// The content and the missing characters, if all dots of a canvas have this alpha.
     fn typeset(texts: &[&str], alpha: u8) -> (String, String) {
         let area = |line: &Lettering| line.canvas.map(usize::from).iter().product::<usize>();
-        let mut stencils = Stencils::new(|line: &Lettering| Some(vec![alpha; 4 * area(line)]));
+        let draw = |line: &Lettering| Some(vec![alpha; 4 * area(line)]);
+        let mut stencils = Stencils::new(StandardFonts::default(), draw);
         let mut content = Content::new();
         let rect = Rect { left: 5.0, top: 10.0, right: 45.0, bottom: 30.0 };
         let font = Font { size: 12.0, is_bold: false };

@@ -1,6 +1,6 @@
-//! Texts in the standard fonts of PDF.
+//! Texts in the standard fonts of PDF, and in the bundled faces that take the place of Helvetica.
 
-use crate::Typesetter;
+use crate::{Typesetter, bundled};
 use faultline_picture::{Font, Rect};
 use pdf_writer::{Content, Name, Pdf, Ref, Str};
 use std::collections::BTreeSet;
@@ -18,13 +18,14 @@ const OTHER_CHARACTERS: [(Typeface, &str, &[u8]); 5] = [
     (Typeface::Dingbats, "✓✔✕✗★●■", b"3457Hln"),
 ];
 
-/// One of the fonts that every reader has.
+/// One of the fonts that every reader has, or a bundled face.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(crate) enum Typeface {
     Regular,
     Bold,
     Symbol,
     Dingbats,
+    Bundled { is_bold: bool },
 }
 
 impl Typeface {
@@ -34,15 +35,18 @@ impl Typeface {
             Self::Bold => b"Helvetica-Bold",
             Self::Symbol => b"Symbol",
             Self::Dingbats => b"ZapfDingbats",
+            Self::Bundled { is_bold: false } => b"Arimo-Regular",
+            Self::Bundled { is_bold: true } => b"Arimo-Bold",
         })
     }
 
-    pub(crate) fn declare(self, pdf: &mut Pdf, id: Ref) {
+    pub(crate) fn declare(self, pdf: &mut Pdf, id: Ref) -> Ref {
         let mut font = pdf.type1_font(id);
         font.base_font(self.name());
         if matches!(self, Self::Regular | Self::Bold) {
             font.encoding_predefined(Name(b"WinAnsiEncoding"));
         }
+        id
     }
 
     /// The font that has a character, preferably this one, and the character's code in it.
@@ -64,9 +68,16 @@ impl Typeface {
 pub struct StandardFonts {
     typefaces: BTreeSet<Typeface>,
     missing: BTreeSet<char>,
+    bundled: Option<[Vec<u8>; 2]>,
 }
 
 impl StandardFonts {
+    /// Uses and embeds the regular and the bold Latin face, given as TrueType files.
+    #[must_use]
+    pub fn with_bundled(files: [Vec<u8>; 2]) -> Self {
+        Self { bundled: Some(files), ..Self::default() }
+    }
+
     /// Whether they have all characters of a text.
     pub(crate) fn have(text: &str) -> bool {
         visible(text).all(|letter| Typeface::Regular.encode(letter).is_some())
@@ -81,10 +92,12 @@ impl Typesetter for StandardFonts {
     fn draw(&mut self, content: &mut Content, rect: Rect, text: &str, font: Font) {
         let usual = if font.is_bold { Typeface::Bold } else { Typeface::Regular };
         let encode = |letter| {
-            usual.encode(letter).unwrap_or_else(|| {
+            let (typeface, code) = usual.encode(letter).unwrap_or_else(|| {
                 self.missing.insert(letter);
                 (usual, b'?')
-            })
+            });
+            let is_bundled = typeface == usual && self.bundled.is_some() && bundled::has(letter);
+            (if is_bundled { Typeface::Bundled { is_bold: font.is_bold } } else { typeface }, code)
         };
         let glyphs: Vec<(Typeface, u8)> = visible(text).map(encode).collect();
         let stretch = rect.size().x / font.width(text).max(1.0);
@@ -101,8 +114,13 @@ impl Typesetter for StandardFonts {
 
     fn write_fonts(&mut self, pdf: &mut Pdf, next: &mut Ref) -> Vec<(String, Ref)> {
         let declare = |typeface: &Typeface| {
-            let id = next.bump();
-            typeface.declare(pdf, id);
+            let id = if let (&Typeface::Bundled { is_bold }, Some(files)) =
+                (typeface, &self.bundled)
+            {
+                bundled::write(pdf, next, typeface.name(), is_bold, &files[usize::from(is_bold)])
+            } else {
+                typeface.declare(pdf, next.bump())
+            };
             (String::from_utf8_lossy(typeface.name().0).into_owned(), id)
         };
         self.typefaces.iter().map(declare).collect()

@@ -1,4 +1,4 @@
-//! Texts of a PDF in the fonts of the system, of which it embeds the glyphs that it uses.
+//! Texts of a PDF in any fonts, of which it embeds the glyphs that it uses.
 
 use crate::Fonts;
 use crate::fonts::is_invisible;

@@ -1,6 +1,7 @@
-//! Chooses among the fonts of the system, always in the same order.
+//! Chooses among the bundled faces and the fonts of the system, always in the same order.
 
-use crate::text_runs;
+use crate::{text_runs, typeface};
+use faultline_typeface::true_type;
 use resvg::usvg::fontdb::{Database, FaceInfo, ID, Style};
 use resvg::usvg::{Font, FontData, FontFamily, FontKey, FontResolver, Options, Resolvers, Tree};
 use skrifa::raw::TableProvider;
@@ -8,12 +9,10 @@ use skrifa::{FontRef, MetadataProvider};
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
-/// The families that are tried first. The first four have the widths that the layout assumes.
-const PREFERRED: [&str; 11] = [
+/// The families that are tried first for a character that the bundled typeface lacks.
+const PREFERRED: [&str; 9] = [
     "Liberation Sans",
     "Arial",
-    "Helvetica",
-    "Arimo",
     "DejaVu Sans",
     "Noto Sans",
     "Noto Sans CJK SC",
@@ -26,7 +25,7 @@ const WEIGHTS: [u16; 2] = [400, 700];
 /// How many split lines are kept for the next frames of a film.
 const KEPT_LINES_MAX: usize = 1_000;
 
-/// The fonts of the system.
+/// The bundled faces and the fonts of the system.
 pub struct Fonts {
     pub(crate) database: Database,
     /// All faces, the best first: for regular text, and for bold text.
@@ -44,10 +43,14 @@ impl Fonts {
     #[must_use]
     pub fn of_system() -> Self {
         let mut database = Database::new();
+        for file in typeface::faces().filter_map(|(_, file)| true_type(file)) {
+            database.load_font_data(file);
+        }
+        let bundled: Vec<ID> = database.faces().map(|face| face.id).collect();
         database.load_system_fonts();
         let ranked = WEIGHTS.map(|weight| {
             let mut faces: Vec<&FaceInfo> = database.faces().collect();
-            faces.sort_by_cached_key(|face| rank(face, weight));
+            faces.sort_by_cached_key(|face| (!bundled.contains(&face.id), rank(face, weight)));
             faces.into_iter().map(|face| face.id).collect()
         });
         let mut fonts = Self {
@@ -61,7 +64,7 @@ impl Fonts {
         fonts
     }
 
-    /// Whether the system has no font for Latin text.
+    /// Whether there is no font for Latin text, as only a build without the typeface can find.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.chosen[&'?'][0].is_none()

@@ -1,4 +1,5 @@
-//! Paints a picture with the fonts of the system: as pixels, or as a PDF that embeds them.
+//! Paints a picture with the bundled typeface and the fonts of the system: as pixels, or as a PDF
+//! that embeds them.
 //!
 //! Only the terminal uses it. **The page never links this crate**, because a browser has fonts and
 //! draws SVG itself.
@@ -8,8 +9,10 @@
 mod embedded_fonts;
 mod fonts;
 mod text_runs;
+mod typeface;
 
 pub use fonts::Fonts;
+pub use typeface::svg;
 
 use embedded_fonts::EmbeddedFonts;
 use faultline_lab::drawing::{Still, Style};
@@ -20,7 +23,7 @@ const SHARPNESS: f32 = 2.0;
 /// A larger PNG is made less sharp.
 const PIXELS_MAX: u32 = 40_000_000;
 
-/// A picture as a PDF. On a system without fonts it has the standard fonts of PDF.
+/// A picture as a PDF. Without any font it has the standard fonts of PDF.
 #[must_use]
 pub fn pdf(still: &Still, style: Style, fonts: &mut Fonts) -> faultline_pdf::Document {
     if fonts.is_empty() {
@@ -32,7 +35,7 @@ pub fn pdf(still: &Still, style: Style, fonts: &mut Fonts) -> faultline_pdf::Doc
 /// One of our SVG pictures as a PNG.
 ///
 /// # Errors
-/// If the system has no font, or the picture has no size that a PNG can have.
+/// If there is no font, or the picture has no size that a PNG can have.
 pub fn png(svg: &str, fonts: &mut Fonts) -> Result<Vec<u8>, String> {
     let tree = fonts.read(svg)?;
     let (width, height) = (tree.size().width(), tree.size().height());

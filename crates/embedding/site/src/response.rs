@@ -81,6 +81,7 @@ fn content_type(name: &str) -> &'static str {
         "gif" => "image/gif",
         "png" => "image/png",
         "webp" => "image/webp",
+        "woff" => "font/woff",
         "woff2" => "font/woff2",
         "gz" => "application/gzip",
         "xz" => "application/x-xz",

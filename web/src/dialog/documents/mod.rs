@@ -37,6 +37,9 @@ const QUIET_ZONE: usize = 4;
 /// Work that ends with an error or a result: usually something to tell the user, or nothing.
 type Job<T = String> = Pin<Box<dyn Future<Output = Result<T, String>>>>;
 
+/// The regular and the bold face as TrueType files, if they have arrived.
+type LatinFaces = Option<[Vec<u8>; 2]>;
+
 /// The functions of the chunk.
 pub(crate) struct DocumentsChunk {
     pub(super) qr_code: fn(&str) -> Option<QrShape>,
@@ -56,7 +59,7 @@ pub(crate) struct DocumentsChunk {
     /// A part of the page as it is laid out, as SVG.
     pub(super) shown_part: fn(&Element) -> String,
     /// Saves a picture as a PDF with this name. An error tells the user why it was not saved.
-    pub(super) pdf: fn(&str, &Still, Style) -> Result<(), String>,
+    pub(super) pdf: fn(&str, &Still, Style, LatinFaces) -> Result<(), String>,
     /// A warning if the browser has no font for some characters of an SVG.
     pub(super) font_warning: fn(&str) -> Option<String>,
 }

@@ -1,16 +1,22 @@
 //! Saves a picture as a PDF. The browser draws the lines that the standard fonts cannot write.
 
 use super::film_file::{new_context, read_pixels};
-use super::{call, save};
+use super::{LatinFaces, call, save};
 use crate::base::words;
 use faultline_lab::drawing::{Still, Style};
-use faultline_pdf::{Document, Lettering, Stencils};
+use faultline_pdf::{Document, Lettering, StandardFonts, Stencils};
 use faultline_picture::{FONT_FAMILY, TextLine};
 use js_sys::Reflect;
 use wasm_bindgen::JsValue;
 
-pub(super) fn save_pdf(name: &str, still: &Still, style: Style) -> Result<(), String> {
-    let mut typesetter = Stencils::new(|line: &Lettering| draw(line).ok());
+pub(super) fn save_pdf(
+    name: &str,
+    still: &Still,
+    style: Style,
+    faces: LatinFaces,
+) -> Result<(), String> {
+    let fonts = faces.map(StandardFonts::with_bundled).unwrap_or_default();
+    let mut typesetter = Stencils::new(fonts, |line: &Lettering| draw(line).ok());
     let Document { bytes, missing, .. } = faultline_pdf::paint(still, style, &mut typesetter);
     if !missing.is_empty() {
         return Err(words::say("page-share-pdf-missing", &[("characters", missing.into())]));

@@ -10,6 +10,7 @@ use super::subject::ShareAs;
 use crate::base::words;
 use crate::dialog::documents;
 use crate::dialog::picture_export::{png, theme};
+use crate::dialog::typeface::{self, with_typeface};
 use crate::opening::local_files;
 use crate::state::lab_handle::LabHandle;
 use faultline_lab::drawing::{Still, StoryOptions, StoryViewKind, Style};
@@ -211,9 +212,10 @@ async fn save_and_check(
 async fn save(picture: &Painted, format: Format, name: &str) -> Outcome {
     let Painted { still, style, svg, .. } = picture;
     match format {
-        Format::Svg => saved(name, local_files::save(name, svg)),
+        Format::Svg => saved(name, local_files::save(name, &with_typeface(svg).await)),
         Format::Pdf => {
-            (documents::load().await?.pdf)(name, still, *style)?;
+            let faces = typeface::latin().await;
+            (documents::load().await?.pdf)(name, still, *style, faces)?;
             saved(name, Some(()))
         }
         Format::Png => {

@@ -5,6 +5,7 @@ pub(crate) mod cheapest;
 pub(crate) mod floor_plan;
 pub(crate) mod font;
 pub(crate) mod geometry;
+mod glyph_widths;
 pub(crate) mod keys;
 pub(crate) mod leader;
 pub(crate) mod magnify;
