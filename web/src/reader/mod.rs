@@ -116,10 +116,11 @@ pub(crate) fn Reader(props: &Props) -> Html {
     let [card_class, controls_class] = props.layout.classes();
     let [before, after] = props.around_buttons.clone();
     let is_compact = props.layout.is_compact();
+    let may_scroll = is_compact || props.layout.is_tour();
     let name = |word| is_compact.then(|| words::plain(word));
     let content = telling.map(|it| caption::view(props, it)).or_else(|| props.explanation.clone());
     html! { <>
-        <section class={card_class} ref={card} tabindex={is_compact.then_some("0")}
+        <section class={card_class} ref={card} tabindex={may_scroll.then_some("0")}
             aria-label={name("page-figure-caption")}>
             { content }
         </section>
