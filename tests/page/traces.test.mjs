@@ -23,8 +23,9 @@ test("a log and a history open as recordings, which neither branch nor become li
   assert.match(await page.locator(".clock").first().innerText(), /^step \d+$/);
   assert.equal(await button(page, "Crash").isVisible(), false);
   assert.equal(await page.getByRole("region", { name: "Playground" }).count(), 0);
-  assert.deepEqual(await page.locator(".views button").allInnerTexts(), ["Graph", "Sequence"]);
   await page.locator(".view-menu > summary").click();
+  await button(page.locator(".views"), "Sequence").waitFor();
+  assert.deepEqual(await page.locator(".views button").allInnerTexts(), ["Graph", "Sequence"]);
   assert.deepEqual(await page.locator(".view-menu").getByRole("button").allInnerTexts(),
     ["Clients", "Why?", "Zoom in on the diagram", "Zoom out of the diagram"]);
   await page.keyboard.press("Escape");
