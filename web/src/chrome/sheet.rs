@@ -52,7 +52,7 @@ impl Tabs {
             is_named
         } else {
             is_named && (is_wide || is_lesson || !is_playground)
-                || is_wide && !is_lesson
+                || (is_wide || run.kind == RunKind::Recording) && !is_lesson
                 || run.has_inboxes && (is_wide || !is_lesson)
         };
         // What a recording is checked for is its result.

@@ -11,7 +11,14 @@ use faultline_guests::recording;
 use faultline_kernel::Time;
 use faultline_scenario::Error;
 use faultline_session::Command;
+use std::cell::Cell;
 use yew::prelude::*;
+
+/// A recording opens with the view that suits it. After that the reader chooses.
+#[derive(Default)]
+struct FirstView {
+    was_shown: Cell<bool>,
+}
 
 /// The panel, in the place of the properties.
 #[component]
@@ -20,10 +27,12 @@ pub(crate) fn RecordingPanel(props: &Props) -> Html {
     let summary = use_memo(epoch, |_| props.lab.read(recording::summary));
     let diagram = use_memo(epoch, |_| props.lab.read(recording::as_diagram));
     let is_history = summary.as_ref().as_ref().is_some_and(|it| it.is_history);
-    let send = props.send.clone();
+    let (send, first_view) = (props.send.clone(), props.lab.memory::<FirstView>());
     use_effect_with(epoch, move |_| {
         let view = if is_history { LowerView::Clients } else { LowerView::SpaceTime };
-        send.emit(UserAction::ShowView(Some(view)));
+        if !first_view.was_shown.replace(true) {
+            send.emit(UserAction::ShowView(Some(view)));
+        }
     });
     let Some(summary) = &*summary else { return Html::default() };
     let verdict = summary.validity.map(|validity| {

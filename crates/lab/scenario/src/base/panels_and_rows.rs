@@ -95,8 +95,6 @@ pub struct NodePanel {
     pub fields: Vec<FieldRow>,
     /// The inputs that are possible now.
     pub actions: Vec<Action>,
-    /// The last event at this node. The answer to *Why?* starts there.
-    pub last_event: Option<u32>,
 }
 
 /// The inspector of one message.

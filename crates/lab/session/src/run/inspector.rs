@@ -36,7 +36,6 @@ pub(crate) fn node(
             true => Vec::new(),
             false => node_actions(about, play, node, &facts),
         },
-        last_event: last_event(play, moment, node),
     }
 }
 
@@ -70,14 +69,6 @@ fn fields(
         }
     };
     node_view.fields.iter().map(row).collect()
-}
-
-/// The last event that happened at the node.
-pub(crate) fn last_event(play: &ScenarioRun, moment: Moment, node: NodeId) -> Option<u32> {
-    let first = moment.events.saturating_sub(2_000);
-    let at_node =
-        |event: &u32| play.run.log().get(*event).is_some_and(|record| record.node == node.0);
-    (first..moment.events).rev().find(at_node)
 }
 
 fn node_actions(

@@ -26,9 +26,3 @@ pub fn node_panel(timeline: &Timeline, node: NodeId) -> Option<NodePanel> {
         inspector::node(timeline.about(), &timeline.branch_run().play, timeline.moment(), node)
     })
 }
-
-/// The `last_event` of a node's inspector, without the code that makes the rest of it.
-#[must_use]
-pub fn last_event_at(timeline: &Timeline, node: NodeId) -> Option<u32> {
-    inspector::last_event(&timeline.branch_run().play, timeline.moment(), node)
-}
