@@ -68,9 +68,8 @@ for (const viewport of [WIDE, ...atNight(PHONE)]) {
       await check("an error message");
       await user.scope.getByRole("alert").getByRole("button", { name: "Close" }).click();
       await user.page.keyboard.press("Escape");
-      for (const panel of viewport === PHONE ? ["Details", "Settings"] : ["Settings"]) {
-        await user.press(panel);
-        await user.waitUntilBuilt();
+      for (const panel of ["Setup", "Guarantees", "Events"]) {
+        await user.openTab(panel);
         await check(`the panel "${panel}"`);
       }
       assert.deepEqual(user.pageErrors, []);
@@ -85,9 +84,8 @@ slowTest("all buttons on a phone are large enough for a finger", async (t) => {
     const { width, height } = button.getBoundingClientRect();
     return [button.getAttribute("aria-label") ?? button.textContent, width, height];
   });
-  const groups = [/^Tools$/, /^n\d · /];
-  for (const name of groups) {
-    const buttons = user.scope.getByRole("group", { name }).getByRole("button");
+  for (const [role, name] of [["region", /^Tools$/], ["group", /^n\d · /]]) {
+    const buttons = user.scope.getByRole(role, { name }).getByRole("button");
     const found = await buttons.evaluateAll(sizes);
     assert.ok(found.length > 1);
     assert.deepEqual(found.filter(([, ...size]) => Math.min(...size) < 44), [], String(name));

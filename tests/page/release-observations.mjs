@@ -32,6 +32,8 @@ async function openPanels(user, playing) {
     await page.locator(".actions[aria-busy=false]").waitFor();
     const more = page.locator(".actions").getByRole("button", { name: "More" });
     if (await visible(more)) await more.click();
+    await user.waitForRedraw();
+    await page.locator(".card-state[aria-busy=true]").waitFor({ state: "detached" });
     inspector = await visible(page.locator(".card-state"));
     await page.keyboard.press("Escape");
   }

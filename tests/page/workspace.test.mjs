@@ -132,7 +132,10 @@ async function readStories(walk) {
 async function play(walk) {
   await walk.open("p=paxos&scene=playground", ".playground-buttons .action");
   await walk.press(".playground-buttons > .action");
-  await walk.open("p=raft&scene=playground", ".playground-buttons .action");
+  await walk.open("p=raft&scene=first-leader", ".story");
+  if (await walk.has(".mode-menu")) await walk.tab.click(".mode-menu > summary");
+  await walk.press(":is(.sections, .menu-group) > :nth-child(3)", ".playground-buttons .action");
+  assert.equal(await walk.has(".mode-menu[open]"), false, "a choice closes the menu of modes");
   await walk.press(".playground-buttons > .action");
   await walk.visitTabs();
   await walk.crash("n1");

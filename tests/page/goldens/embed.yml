@@ -1,10 +1,15 @@
+- region "Latest event":
+  - paragraph: n4 crashes.
+- region "Tools":
+  - button "Request"
+  - button "Partition"
+  - button "Crash"
+  - group "Views":
+    - button "Graph"
+    - button "Logs"
+    - button "Sequence"
+  - group: More
 - main "Diagram":
-  - group "Tools":
-    - button "Request"
-    - button "Partition"
-    - button "Crash"
-    - button "Step by step"
-    - group: "View: Graph"
   - list "Nodes":
     - listitem:
       - button "n1, follower, term 1"
@@ -43,8 +48,6 @@
       - 'row "n5 voted for: n4"':
         - rowheader "n5"
         - 'cell "voted for: n4"'
-- region "Latest event":
-  - paragraph: n4 crashes.
 - contentinfo "Playback":
   - group "Playback":
     - button "One step back"
@@ -53,4 +56,5 @@
   - slider "Timeline"
   - group: Speed and position 0.176 s
   - button "Undo"
+  - button "Deliver by hand"
 - status: n4 crashes.

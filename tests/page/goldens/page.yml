@@ -16,13 +16,19 @@
   - button "Find"
   - button "Share"
   - button "Menu"
+- region "Latest event":
+  - paragraph: n4 crashes.
+- region "Tools":
+  - button "Request"
+  - button "Partition"
+  - button "Crash"
+  - group "Views":
+    - button "Graph"
+    - button "Logs"
+    - button "Sequence"
+    - button "Chart"
+  - group: More
 - main "Diagram":
-  - group "Tools":
-    - button "Request"
-    - button "Partition"
-    - button "Crash"
-    - button "Step by step"
-    - group: "View: Graph"
   - list "Nodes":
     - listitem:
       - button "n1, follower, term 1"
@@ -61,8 +67,6 @@
       - 'row "n5 voted for: n4"':
         - rowheader "n5"
         - 'cell "voted for: n4"'
-- region "Latest event":
-  - paragraph: n4 crashes.
 - contentinfo "Playback":
   - group "Playback":
     - button "One step back"
@@ -71,77 +75,13 @@
   - slider "Timeline"
   - group: Speed and position 0.176 s
   - button "Undo"
+  - button "Deliver by hand"
 - status: n4 crashes.
-- region "Details":
-  - heading "Details" [level=2]
-  - button "Settings"
-  - region "n4 · crashed":
-    - heading "n4 · crashed" [level=2]
-    - table:
-      - rowgroup:
-        - row "On disk":
-          - rowheader "On disk"
-        - row "current term 1":
-          - rowheader "current term"
-          - cell "1"
-        - row "voted for n4":
-          - rowheader "voted for"
-          - cell "n4"
-        - row "last log index 1":
-          - rowheader "last log index"
-          - cell "1"
-    - heading "Log" [level=3]
-    - list:
-      - listitem "not committed": 1 1 – not committed
-    - heading "Messages in flight" [level=3]
-    - button "RequestVote reply (granted), n1 → n4"
-    - button "AppendEntries, n4 → n1"
-    - button "RequestVote reply (granted), n3 → n4"
-    - button "AppendEntries, n4 → n2"
-    - button "AppendEntries, n4 → n3"
-    - button "AppendEntries, n4 → n5"
-    - heading "Links to" [level=3]
-    - button "n4 – n1": n1
-    - button "n4 – n2": n2
-    - button "n4 – n3": n3
-    - button "n4 – n5": n5
-  - group: Another request to n4
-  - region "Properties":
-    - heading "Properties" [level=2]
-    - group: ✓ 13 properties hold
-  - combobox "Play until …":
-    - option "Play until …" [selected]
-    - option "something is decided"
-    - option "a client has waited 1 s for an answer; all nodes are running"
-    - option "one node is follower"
-    - option "2 nodes are follower"
-    - option "one node is candidate"
-    - option "2 nodes are candidate"
-    - option "one node is leader"
-    - option "2 nodes are leader"
-    - option "one node is pre-candidate"
-    - option "2 nodes are pre-candidate"
-    - option "one node is learner"
-    - option "2 nodes are learner"
-    - option "one node is not a member"
-    - option "2 nodes are not a member"
-    - option "“Election safety” is violated"
-    - option "“Leader append-only” is violated"
-    - option "“Log matching” is violated"
-    - option "“Leader completeness” is violated"
-    - option "“State machine safety” is violated"
-    - option "“Terms only increase” is violated"
-    - option "“One vote per term” is violated"
-    - option "“Committed entries are durable” is violated"
-    - option "“The commit index only increases” is violated"
-    - option "“Every command is applied once” is violated"
-    - option "“Reads return the latest value” is violated"
-    - option "“One configuration change at a time” is violated"
-    - option "“Progress” is violated"
+- complementary "About this run":
+  - button "Events" [expanded]
+  - button "Setup"
+  - button "Guarantees"
   - region "Events":
-    - heading "Events" [level=2]
-    - checkbox "All events"
-    - text: All events
     - checkbox "Only the selected node"
     - text: Only the selected node
     - list:
@@ -214,3 +154,6 @@
         - button "0.176 s n4 crashes.":
           - time: 0.176 s
           - text: n4 crashes.
+    - checkbox "Show every message and timer"
+    - text: Show every message and timer
+    - button "Write this down"

@@ -180,6 +180,7 @@ page-redo = Redo
 page-tabs = About this run
 page-setup = Setup
 page-pull-up = Larger
+page-pull-down = Smaller
 page-run = Run
 page-space-time = Space-time diagram
 page-logs = Logs

@@ -18,7 +18,6 @@ page-no-concept = the map has no concept “{ $id }”
 page-neighbours = Neighbours
 page-tab-run = Run
 page-tab-example = Example
-page-whole-map = Whole map
 page-concept-tour = Take the tour: { $title }
 page-see-it-run = See it run
 page-see-example = See an example

@@ -185,9 +185,6 @@ impl ConceptPage<'_> {
                     { self.link_to(graph, "quiet-button", icon_of_path(GRAPH_ICON),
                         "page-neighbours") }
                     { self.link_to(self.example(), "quiet-button", icon(Icon::Play), example) }
-                    <a class="quiet-button to-map" href="#map">
-                        { words::plain("page-whole-map") }
-                    </a>
                 </div>
                 { picture }
             </>

@@ -1,6 +1,7 @@
 //! The header of every page, and the sections above the column beside a run.
 
 use crate::actions::course_place::PRACTICE_LINK;
+use crate::actions::keyboard_shortcuts::close_drop_down_around;
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::{Dialog, UserAction};
 use crate::base::words;
@@ -136,7 +137,7 @@ fn view_mode_menu(props: &Props, protocol: &str, system: &dyn Fn(&&'static str) 
     let title = if title == name { "" } else { title };
     let section = props.section.map_or(title.to_owned(), |section| words::plain(word_of(section)));
     let label = html! { <span><b>{ name }</b>{ " " }{ section }</span> };
-    let items = html! { <>
+    let items = html! { <div onclick={|click: MouseEvent| close_drop_down_around(&click)}>
         <div class="menu-group" hidden={props.section.is_none()}>
             { view_sections(props, protocol) }
         </div>
@@ -145,7 +146,7 @@ fn view_mode_menu(props: &Props, protocol: &str, system: &dyn Fn(&&'static str) 
         if loader::has_first_screen() {
             { link("", "", words::plain("page-first-screen")) }
         }
-    </> };
+    </div> };
     drop_down("mode-menu", None, label, items)
 }
 

@@ -67,6 +67,7 @@ impl TabsView<'_> {
     /// The button that brings a lesson's tools, or on a phone pulls the open tab up.
     fn view_switch(&self) -> Html {
         let Sheet { is_unfolded, is_pulled_up, .. } = self.sheet;
+        let size = if is_pulled_up { "page-pull-down" } else { "page-pull-up" };
         let button = |class: Classes, word, sign, is_on: bool, action: UserAction| {
             html! {
                 <button type="button" {class} aria-expanded={is_on.to_string()}
@@ -81,7 +82,7 @@ impl TabsView<'_> {
                     "page-tools", Icon::Tools, is_unfolded, UserAction::Unfold(!is_unfolded)) }
             }
             if self.open.is_some() {
-                { button(classes!("pull-up"), "page-pull-up", Icon::Chevron, is_pulled_up,
+                { button(classes!("pull-up"), size, Icon::Chevron, is_pulled_up,
                     UserAction::PullUp(!is_pulled_up)) }
             }
         </> }

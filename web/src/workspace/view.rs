@@ -191,7 +191,7 @@ impl Workspace {
             Guide::Welcome => Some(view_tours()),
             Guide::Tour if chrome.grid.side != Side::Caption => None,
             Guide::Tour | Guide::Script => figure_view::loaded().map(|chunk| (chunk.projector)()),
-            _ if !chrome.has_playback => None,
+            _ if !chrome.grid.has_time => None,
             _ => {
                 let until = stage_handling::loaded().filter(|_| chrome.has_toolbar);
                 Some(html! {
@@ -239,6 +239,7 @@ fn guide_kind(chrome: Chrome) -> &'static str {
         Guide::Silent => "hidden",
         Guide::Script => "script",
         Guide::Tour => "lesson tour",
+        _ if chrome.is_lesson && !chrome.has_playback => "lesson calm",
         _ if chrome.is_lesson => "lesson",
         _ => "brief",
     }
