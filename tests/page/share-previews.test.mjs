@@ -30,9 +30,11 @@ async function openOwnRun(t, options) {
 test("a run without steps has every form, and each file is its preview", async (t) => {
   const { page, pageErrors } = await openOwnRun(t);
   for (const form of ["Picture", "Strip", "Sequence diagram"]) {
-    const shown = await previewedSvg(await openShare(page, form));
+    const preview = await previewedSvg(await openShare(page, form));
     const file = await savePicture(page, "SVG", form);
-    assert.equal(String(file.bytes), shown, form);
+    assert.equal(String(file.bytes), preview, form);
+    const [shown, typeface] = preview.split("<style>");
+    assert.match(typeface, /@font-face/, form);
     assert.match(file.name, /^raft-an-example-run\./, form);
     assert.match(shown, form === "Picture" ? /crashed/ : /\(a\)[^]*n2 crash/, form);
     if (form === "Picture") {
@@ -79,6 +81,7 @@ test("Markdown has the script of any run, which plays below it and can be edited
   await pane.getByRole("radio", { name: "GitHub" }).check();
   const { name, bytes } = await save(pane, "Save the picture");
   assert.equal(String(bytes), await previewedSvg(pane));
+  assert.match(String(bytes), /@font-face/);
   assert.ok((await textOf(pane)).includes(`](${name})](http`));
   await pane.getByRole("button", { name: "Edit the captions" }).click();
   await page.locator(".cm-line", { hasText: "crash n2" }).waitFor();

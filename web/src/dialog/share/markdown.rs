@@ -11,6 +11,7 @@ use crate::browser::run_chunks::load_protocol;
 use crate::browser::{loader, page_url};
 use crate::dialog::documents;
 use crate::dialog::manual;
+use crate::dialog::typeface::with_typeface;
 use crate::opening::banners::not_loaded;
 use crate::opening::{local_files, script_player};
 use faultline_lab::drawing::{StoryOptions, Theme};
@@ -156,7 +157,7 @@ fn ForNotes(NotesProps { of, written }: &NotesProps) -> Html {
     let strip = use_made((), async move {
         let story = run.story().await?;
         let strip = (documents::load().await?.story)(story, StoryOptions::default()).await?;
-        Ok(strip.svg(Theme::Light.into()))
+        Ok(with_typeface(&strip.svg(Theme::Light.into())).await)
     });
     let title = of.run.title();
     let (name, url) = (file_name(&title, ".svg"), page_url::share_url(&written.fragment, ""));

@@ -187,7 +187,8 @@ async fn paint(
         Some(lab) => (documents::load().await?.shown_view)(&lab, style),
         None => still.svg(style),
     };
-    let (source, left_out) = (address_of(&svg).into(), still.picture(style).left_out);
+    let source = address_of(&with_typeface(&svg).await).into();
+    let left_out = still.picture(style).left_out;
     Ok(Painted { still, style, svg: svg.into(), source, left_out })
 }
 
