@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { button, visit } from "./course-user.mjs";
 import { axeViolations, servePage, slowTest } from "./harness.mjs";
 import { browser } from "./shared-browser.mjs";
+import { inViewer } from "./sharing.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
@@ -67,19 +68,16 @@ async function labelsOfChart(page) {
     };
   });
   await Promise.all([page.waitForEvent("download"), button(page, "Save the picture").click()]);
-  return page.evaluate(async () => {
-    const svg = await globalThis.savedSvg;
-    const copy = new DOMParser().parseFromString(svg, "image/svg+xml").documentElement;
-    document.body.append(copy);
-    const places = (labels) => [...labels].map((label) => {
+  const places = (chart) => {
+    const isFile = chart.parentNode === document.body;
+    const labels = [...chart.querySelectorAll(isFile ? "text[transform]" : "text")];
+    return labels.map((label) => {
       const [own, first] = [label, labels[0]].map((it) => it.getBoundingClientRect());
       return { text: label.textContent, x: own.right - first.right, y: own.top - first.top };
     });
-    const both = [document.querySelectorAll(".spread-chart text"),
-      copy.querySelectorAll("text[transform]")].map(places);
-    copy.remove();
-    return both;
-  });
+  };
+  const svg = await page.evaluate(() => globalThis.savedSvg);
+  return [await page.locator(".spread-chart").evaluate(places), await inViewer(page, svg, places)];
 }
 
 test("gossip's answer follows the numbers, which are in the link, and is played", async (t) => {

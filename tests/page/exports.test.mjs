@@ -7,21 +7,20 @@ import { inflateSync } from "node:zlib";
 import { atNight, servePage, slowTest } from "./harness.mjs";
 import { PageUser } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
-import { openShare, save, saveFile, savePicture, unfold } from "./sharing.mjs";
+import { inViewer, openShare, save, saveFile, savePicture, unfold } from "./sharing.mjs";
 
 /** What a parser of XML finds in a picture: an error, its texts, and its colours. */
 function readSvg(user, bytes) {
-  return user.page.evaluate((text) => {
-    const picture = new DOMParser().parseFromString(text, "image/svg+xml");
+  return inViewer(user.page, bytes, (picture) => {
     const all = (selector) => [...picture.querySelectorAll(selector)];
     const paints = (name) => all(`[${name}]`).map((element) => element.getAttribute(name));
     return {
       error: picture.querySelector("parsererror")?.textContent,
-      namespace: picture.documentElement.namespaceURI,
+      namespace: picture.namespaceURI,
       texts: all("text").map((element) => element.textContent),
       colours: [...new Set([...paints("fill"), ...paints("stroke")])],
     };
-  }, bytes.toString());
+  });
 }
 
 slowTest("whatever the title holds, a picture is XML and has a usable name", async (t) => {
@@ -61,16 +60,14 @@ for (const colorScheme of [...atNight("light"), "dark"]) {
     const user = await PageUser.open(t, browser, await servePage(t), options);
     await user.waitUntilStill();
     const { bytes } = await savePicture(user.page, "SVG");
-    const [onStage, inFile] = await user.page.evaluate((file) => {
+    const onStage = await user.page.evaluate(() => {
       const hex = (rgb) => rgb.match(/\d+/g).map((it) => Number(it).toString(16).padStart(2, "0"));
-      const parsed = new DOMParser().parseFromString(file, "image/svg+xml");
-      return [
-        [...document.querySelectorAll(".stage .picture text")].map((text) =>
-          `${text.textContent} #${hex(getComputedStyle(text).fill).join("")}`),
-        [...parsed.querySelectorAll("text")].map((text) =>
-          `${text.textContent} ${text.getAttribute("fill")}`),
-      ];
-    }, bytes.toString());
+      return [...document.querySelectorAll(".stage .picture text")].map((text) =>
+        `${text.textContent} #${hex(getComputedStyle(text).fill).join("")}`);
+    });
+    const inFile = await inViewer(user.page, bytes, (picture) =>
+      [...picture.querySelectorAll("text")].map((text) =>
+        `${text.textContent} ${text.getAttribute("fill")}`));
     assert.ok(onStage.length > 30);
     // The caption follows.
     assert.deepEqual(inFile.slice(0, onStage.length), onStage);

@@ -14,7 +14,7 @@ import {
 } from "./harness.mjs";
 import { PageUser, storyProgress } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
-import { openShare, save, savePicture, unfold } from "./sharing.mjs";
+import { inViewer, openShare, save, savePicture, unfold } from "./sharing.mjs";
 
 /** @typedef {import("node:test").TestContext} TestContext */
 
@@ -176,13 +176,11 @@ slowTest("a picture has the view below the diagram, and the part that is zoomed 
     const words = await user.page.locator(".log-view tbody th").allInnerTexts();
     await user.chooseView("Zoom in on the diagram");
     const { bytes } = await savePicture(user.page, "SVG");
-    const [stage, below] = await user.page.evaluate((file) => {
-      const { documentElement } = new DOMParser().parseFromString(file, "image/svg+xml");
-      return [...documentElement.querySelectorAll(":scope > svg")].map((part) => ({
+    const [stage, below] = await inViewer(user.page, bytes, (picture) =>
+      [...picture.querySelectorAll(":scope > svg")].map((part) => ({
         zoom: part.width.baseVal.value / part.viewBox.baseVal.width,
         text: [...part.querySelectorAll("text")].map((text) => text.textContent).join(" "),
-      }));
-    }, bytes.toString());
+      })));
     assert.ok(stage.zoom > 1.1);
     // A crown may stand between the name of a server and its role.
     const isWritten = (heading) => below.text.includes(heading.replace(/\s+/g, " "));

@@ -42,3 +42,17 @@ export async function previewedSvg(pane) {
     .getAttribute("src");
   return decodeURIComponent(address.slice(address.indexOf(",") + 1));
 }
+
+/** What `read` finds in the root of an SVG file, which is shown in an empty tab. The content
+ * security policy of the page would refuse the file's style, which holds its typeface. */
+export async function inViewer(page, svg, read) {
+  const viewer = await page.context().newPage();
+  try {
+    const root = await viewer.evaluateHandle((text) => document.body.appendChild(
+      new DOMParser().parseFromString(text, "image/svg+xml").documentElement), String(svg));
+    await viewer.evaluate(() => Promise.all([...document.fonts].map((face) => face.load())));
+    return await root.evaluate(read);
+  } finally {
+    await viewer.close();
+  }
+}
