@@ -144,10 +144,16 @@ async function choose(hand) {
   await page.locator(".actions[aria-busy=false]").waitFor();
   await user.waitForRedraw();
   const actions = menu.locator(":is(.actions-row, .more-actions) button:not([aria-expanded])");
-  const [place, more] = [await menu.boundingBox(), menu.locator(".actions-row [aria-expanded]")];
+  const row = menu.locator(".actions-row");
+  const [place, more] = [await row.boundingBox(), row.locator("[aria-expanded]")];
   assert.ok(await actions.count() <= 3);
   if (hand.random() < 0.5 && await more.count() > 0) await press(hand, more);
-  assert.deepEqual(await menu.boundingBox(), place, "the menu stays where it is");
+  await user.waitForRedraw();
+  const now = await row.boundingBox();
+  assert.ok(place && now);
+  // The card grows away from its row, and is placed in whole pixels.
+  const shifts = [now.x - place.x, now.y - place.y, now.width - place.width];
+  assert.ok(shifts.every((it) => Math.abs(it) <= 1), `the row of actions moves by ${shifts}`);
   const button = pick(hand, await actions.filter({ hasNotText: NO_INPUT }).all());
   if (!button) return page.keyboard.press("Escape").then(() => "nothing");
   const node = await page.evaluate(() =>

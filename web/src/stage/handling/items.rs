@@ -38,18 +38,22 @@ pub(super) fn arrange(
     knobs: &[KnobOffer],
 ) -> [Vec<Item>; 2] {
     let mut items = with_knobs(stage, usual, knobs);
-    let shown = if items.is_empty() { ACTIONS_MAX } else { items.len().min(ACTIONS_MAX) };
+    let mut shown = if items.is_empty() { ACTIONS_MAX } else { items.len().min(ACTIONS_MAX) };
     items.extend(others.into_iter().map(item_of));
     let changes = items.len();
     items.extend(further_items(stage, subject));
     if subject.is_only_read() {
         // Those of a past message are only about its link.
         items.rotate_left(changes);
+    } else if matches!(subject, Selection::Link(..))
+        && shown < ACTIONS_MAX
+        && items.len() > ACTIONS_MAX.max(changes)
+    {
+        // *Why?* stays in the row, and the cuts of one direction go under *More* together.
+        items[shown..=changes].rotate_right(1);
+        shown += 1;
     }
-    // *Why?* alone does not push the actions of a link out of the row.
-    let fitting =
-        ACTIONS_MAX + usize::from(matches!(subject, Selection::Link(..)) && changes < items.len());
-    let more = items.split_off(if items.len() <= fitting { items.len() } else { shown });
+    let more = items.split_off(if items.len() <= ACTIONS_MAX { items.len() } else { shown });
     [items, more]
 }
 

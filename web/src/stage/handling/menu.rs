@@ -71,7 +71,7 @@ impl Menu {
                 aria-describedby="card-facts" aria-busy={self.facts.is_loading().to_string()}
                 key={self.closed_count} data-more={self.is_expanded.then_some(more_of)}>
                 <div class="card-body">
-                    <p class="actions-title">{ title }</p>
+                    <p class="actions-title">{ without_repetition(&title) }</p>
                     <div id="card-facts">
                         { self.facts.view(stage) }
                         { rows }
@@ -222,6 +222,12 @@ impl Menu {
             stage.send.emit(UserAction::CloseMenu);
         }
     }
+}
+
+/// A node that is named after its role needs no role beside its name.
+fn without_repetition(title: &str) -> &str {
+    let same = title.split_once(" · ").filter(|(name, role)| name.eq_ignore_ascii_case(role));
+    same.map_or(title, |(name, _)| name)
 }
 
 /// Whether the open card has the state of its subject under *More*.
