@@ -47,6 +47,11 @@ slowTest("a phone shows the report above Setup, also if nothing differs", async 
   const { user, page, report } = await open(t, "raft", { width: 320, height: 568 });
   await page.locator(".settings-group summary", { hasText: "Protocol" }).click();
   await page.getByRole("switch", { name: "Joint consensus" }).click();
+  await report.getByText(/^Replayed with[^.]*\.$/).waitFor();
+  await report.getByText("Comparing the two runs").waitFor({ state: "detached" });
+  assert.doesNotMatch(await report.innerText(), /No difference|either way/, "without a request");
+  await user.actOnNode("n1", /^Write/);
+  await page.getByRole("switch", { name: "Joint consensus" }).click();
   await report.getByText("No difference was measured. Elections: 1 either way.").waitFor();
   assert.deepEqual(await axeViolations(page), []);
   await user.press("Hide what the change did");

@@ -121,7 +121,11 @@ fn begin(props: &Props) -> Result<BeforeAndAfter, Error> {
     };
     let until =
         if props.may_look_ahead() { telling_end(&runs[1], change.seen) } else { change.seen };
-    BeforeAndAfter::begin(runs, until)
+    let runs = BeforeAndAfter::begin(runs, until)?;
+    Ok(match &change.effect {
+        Effect::Replay(_) => runs,
+        Effect::FromNowOn(inputs) => runs.made_by(inputs),
+    })
 }
 
 fn schedule(ctx: &Context<MeasuredChange>) -> Timeout {

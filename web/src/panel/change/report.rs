@@ -36,6 +36,8 @@ impl Report<'_> {
                 vec![words::say("page-effect-failed", &[("reason", why.as_str().into())])]
             }
         };
+        let span =
+            found.filter(|_| !sentences.is_empty()).map(|it| about_span(it, self.is_forecast));
         let mut cautions = self.side_effects.to_vec();
         cautions.extend(found.into_iter().flat_map(about_actions));
         let caution = |text: String| html! { <p class="change-caution">{ text }</p> };
@@ -49,7 +51,7 @@ impl Report<'_> {
                         <>{ for sentences.into_iter().map(line) }</>
                     </p>
                     <>{ for cautions.into_iter().map(caution) }</>
-                    <small>{ found.map(|found| about_span(found, self.is_forecast)) }</small>
+                    <small>{ span }</small>
                 </div>
                 <div class="change-links">
                     if let Some(compare) = self.compare {
@@ -87,7 +89,7 @@ fn what_differs(found: &Differences) -> Vec<String> {
     ];
     let mut sentences: Vec<String> = properties.into_iter().flatten().collect();
     sentences.extend_from_slice(&found.sentences);
-    if found.broken.is_empty() && found.mended.is_empty() {
+    if found.broken.is_empty() && found.mended.is_empty() && !found.is_idle {
         if found.sentences.is_empty() {
             sentences.push(words::plain("page-effect-nothing"));
         }

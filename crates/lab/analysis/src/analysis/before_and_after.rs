@@ -43,6 +43,8 @@ pub struct Differences {
     pub sentences: Vec<String>,
     /// The name and the value of each telling metric, if none of them differs.
     pub unchanged: Vec<[String; 2]>,
+    /// Whether neither run has a request. Equal values may then only mean that nothing has begun.
+    pub is_idle: bool,
     /// The properties that are violated only after the change.
     pub broken: Vec<String>,
     /// Those that were violated only before it.
@@ -63,6 +65,7 @@ pub struct BeforeAndAfter {
     runs: [MeasuredRun; 2],
     until: Time,
     is_shortened: bool,
+    tells_requests: bool,
 }
 
 /// The branch that is shown, as a scenario of its own.
@@ -106,7 +109,14 @@ impl BeforeAndAfter {
             telling.chain(["answered", "messages", "broken"]).map(str::to_owned).collect();
         let begin = |scenario| MeasuredRun::begin(scenario, until, &ids);
         let runs = [begin(before)?, begin(after)?];
-        Ok(Self { scenarios, runs, until, is_shortened: false })
+        Ok(Self { scenarios, runs, until, is_shortened: false, tells_requests: true })
+    }
+
+    /// Names the inputs that make the change. If one is a request, as for a change of members, the
+    /// numbers about requests are left out, because they would count it as one of the reader's.
+    #[must_use]
+    pub fn made_by(self, inputs: &[Input]) -> Self {
+        Self { tells_requests: !inputs.iter().any(is_request), ..self }
     }
 
     /// Plays each run on for at most so many events. Returns the result once both have ended.
@@ -123,14 +133,21 @@ impl BeforeAndAfter {
             && long.head_time() > Time::ZERO
         {
             let until = Time(long.head_time().0 / 4 * 3);
-            *self = Self { is_shortened: true, ..Self::begin(self.scenarios.clone(), until)? };
+            self.runs = Self::begin(self.scenarios.clone(), until)?.runs;
+            (self.until, self.is_shortened) = (until, true);
         }
         Ok(None)
     }
 
     fn differences(&self) -> Differences {
         let runs = self.runs.each_ref().map(MeasuredRun::played);
-        let values = self.runs.each_ref().map(MeasuredRun::values_as_drawn);
+        let mut values = self.runs.each_ref().map(MeasuredRun::values_as_drawn);
+        if !self.tells_requests {
+            for of_run in &mut values {
+                of_run.retain(|id, _| id != "answered" && !is_wait(runs[1].about.id, id));
+            }
+        }
+        let mut inputs = self.scenarios.iter().flat_map(|scenario| &scenario.inputs);
         let [was_broken, is_broken] = runs.map(violated_properties);
         let broken = only_in(&is_broken, &was_broken);
         let [was_idle, is_idle] = runs.map(HeadlessRun::inputs_without_effect);
@@ -153,6 +170,7 @@ impl BeforeAndAfter {
         Differences {
             sentences,
             is_shortened: self.is_shortened,
+            is_idle: !inputs.any(|it| it.at <= self.until && is_request(&it.input)),
             mended: only_in(&was_broken, &is_broken),
             still_broken: only_in(&is_broken, &broken),
             broken,
@@ -219,6 +237,10 @@ impl Differences {
         }
         Self { until, sentences, unchanged, ..Self::default() }
     }
+}
+
+fn is_request(input: &Input) -> bool {
+    matches!(input, Input::Request { .. })
 }
 
 fn is_wait(protocol: &str, id: &str) -> bool {
