@@ -139,7 +139,8 @@ test("the journal names a lost write, and leads back to it and to its rule", asy
   await page.keyboard.press("Enter");
   await journal.getByText("It was never committed").waitFor();
   assert.equal(await lost.getAttribute("aria-current"), "true");
-  assert.deepEqual(await journal.getByRole("button").allInnerTexts(), lines);
+  assert.deepEqual(await journal.getByRole("button").allInnerTexts(),
+    lines.toSpliced(lines.indexOf(await lost.innerText()) + 1, 0, "Why?"));
   await page.setViewportSize({ width: 1280, height: 600 });
   await journal.getByRole("button", { name: /^You cut/ }).dispatchEvent("click");
   await journal.locator(".is-latest", { hasText: "You cut" }).waitFor();
@@ -372,5 +373,20 @@ slowTest("an explanation offers its setting, which replays the run", async (t) =
   assert.equal(await situation.locator(":focus").count(), 1);
   const setup = await user.openTab("Setup");
   assert.ok(await setup.getByRole("switch", { name: "Bus guardian" }).isChecked());
+  assert.deepEqual(user.pageErrors, []);
+});
+
+slowTest("a reader who has a course is told where its goals do not count", async (t) => {
+  const { user, page } = await open(t);
+  const follow = (fragment) => page.evaluate((hash) => { location.hash = hash; }, fragment);
+  await follow("course=introduction");
+  await page.locator(".course-head").waitFor();
+  await follow("p=raft&scene=first-leader");
+  await page.locator(".sections").getByRole("button", { name: "Playground" }).click();
+  const remark = page.getByText("A course counts these goals only in a fresh playground.");
+  await remark.waitFor();
+  await user.openTab("Setup");
+  await user.press("Fresh playground");
+  await remark.waitFor({ state: "detached" });
   assert.deepEqual(user.pageErrors, []);
 });

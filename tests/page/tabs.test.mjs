@@ -107,7 +107,8 @@ for (const kind of ["tour", "story", "script"]) {
     await openSection(user, "Ask");
     await openSection(user, "Playground");
     await waitForOrigin(user, /^From “/);
-    await user.page.getByText(/counts these goals only in a fresh playground/).waitFor();
+    await user.page.locator(".things-to-try").waitFor();
+    assert.equal(await user.page.locator(".not-counted").count(), 0, "the reader has no course");
     const roles = (nodes) => nodes.map((node) => node.role);
     assert.deepEqual(roles(await user.nodes()), roles(before.nodes));
     assert.equal(await user.seconds(), seconds);
@@ -119,7 +120,6 @@ for (const kind of ["tour", "story", "script"]) {
     await openSection(user, "Playground");
     assert.deepEqual(await shown(user), changed);
     await startFresh(user);
-    assert.equal(await user.page.locator(".not-counted").count(), 0);
     await openSection(user, tab);
     assert.deepEqual(await shown(user), before);
     await user.press("Stories");

@@ -10,8 +10,8 @@ pub(super) struct Props {
     pub(super) goals: Vec<GoalRow>,
     /// The label of a button, if it takes a request to see what the last fault has done.
     pub(super) request: Option<String>,
-    /// Whether a course would count a goal that is reached in this run.
-    pub(super) are_counted: bool,
+    /// Whether the reader has a course, which would not count a goal that is reached in this run.
+    pub(super) misses_course: bool,
 }
 
 #[component]
@@ -39,7 +39,7 @@ pub(super) fn Goals(props: &Props) -> Html {
             <p class="needs-request" hidden={props.request.is_none()}>
                 { props.request.as_deref().map(advise) }
             </p>
-            if !props.are_counted {
+            if props.misses_course {
                 <p class="not-counted">{ words::plain("page-playground-not-counted") }</p>
             }
         </section>

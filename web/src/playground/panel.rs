@@ -17,7 +17,8 @@ use crate::state::lab_handle::LabHandle;
 use crate::widgets::icons::{Icon, icon};
 use crate::widgets::shared_widgets::drop_down;
 use faultline_explain::playground::gist::has_senders_title;
-use faultline_explain::playground::{ButtonRow, JournalLine, Narration, fresh_start};
+use faultline_explain::playground::{ButtonRow, JournalLine, Narration, SentenceRow, fresh_start};
+use faultline_kernel::playground::Tone;
 use faultline_scenario::Input;
 use faultline_session::Command;
 use std::sync::{Arc, Once};
@@ -45,10 +46,10 @@ pub(super) fn view_guide(props: &Props<'_>) -> Html {
     let goals = shown.map(|(narration, _)| {
         let work = narration.buttons.iter().find(|it| it.is_work && narration.needs_request);
         let request = work.map(|button| button.short.as_ref().unwrap_or(&button.label).clone());
-        html! {
-            <Goals goals={narration.goals.clone()} {request}
-                are_counted={following::began_here(lab)} />
-        }
+        let has_course =
+            course_place::open().is_some() || course_place::LAST.with_borrow(Option::is_some);
+        let misses_course = has_course && !following::began_here(lab);
+        html! { <Goals goals={narration.goals.clone()} {request} {misses_course} /> }
     });
     html! { <>
         { other_actions::view_dropped(lab, send) }{ view_explanation(lab, send) }
@@ -134,11 +135,20 @@ pub(crate) fn view_explanation(lab: &LabHandle, send: &Callback<UserAction>) -> 
     });
     let interventions = lab.read(faultline_explain::settings::intervention_count);
     let actions = (lab.number(), interventions, current_line(lab, &narration));
-    let (sentence, change) = (narration.explanation.clone(), following::change(lab));
+    let sentence = narration.explanation.clone().or_else(|| opening_sentence(lab, &narration));
+    let change = following::change(lab);
     html! {
         <ExplanationCard {sentence} {situation} {change} names={lab.names()} {actions} {remedy}
             send={send.clone()} />
     }
+}
+
+/// A calm sentence is only shown once it has lasted, but a run that waits for the reader has
+/// nothing else to say meanwhile.
+fn opening_sentence(lab: &LabHandle, narration: &Narration) -> Option<SentenceRow> {
+    let waits = narration.journal.is_empty()
+        && lab.read(|session| session.timeline().opened_scenario().inputs.is_empty());
+    narration.sentences.first().filter(|it| waits && it.tone == Tone::Normal).cloned()
 }
 
 /// The event of the line of the journal to whose moment the reader has gone back.
