@@ -14,6 +14,7 @@ use crate::glossary::marked;
 use crate::reader::story::why_button;
 use crate::reader::{Button, Layout, Reader, STOPPING_MS};
 use crate::state::lab_handle::LabHandle;
+use faultline_explain::why::step_has_causes;
 use faultline_session::captions::{ReaderState, Telling};
 use faultline_session::{Command, TaskState, Tempo};
 use gloo::timers::callback::Timeout;
@@ -57,12 +58,13 @@ pub(super) fn Column(props: &Props) -> Html {
         };
         move || drop(timer)
     });
+    let has_causes = use_has_causes(&lab, telling.as_ref());
     let Some(telling) = telling else { return Html::default() };
     let is_recap = place.script == tour.recap() && !is_away;
     if props.is_figure {
         return html! {
             <section class="tour figure-footer of-story" aria-label={tour.title()}>
-                { view_reader(props, telling, is_recap, homework) }
+                { view_reader(props, telling, is_recap, has_causes, homework) }
             </section>
         };
     }
@@ -73,13 +75,22 @@ pub(super) fn Column(props: &Props) -> Html {
             <h2>{ tour.name() }</h2>
             <Chapters {place} done={homework.map(|it| it.chapters_done.clone())}
                 send={send.clone()} />
-            { view_reader(props, telling, is_recap, homework) }
+            { view_reader(props, telling, is_recap, has_causes, homework) }
             if is_recap {
                 { homework.map(|homework| homework.view_open_work(place, &send)) }
                 { recap::view_offers(tour, &send) }
             }
         </section>
     }
+}
+
+/// Whether *Why?* has an answer for the caption. It is not worked out in each frame of a motion.
+#[hook]
+fn use_has_causes(lab: &LabHandle, telling: Option<&Telling>) -> bool {
+    let is_moving = telling.is_some_and(|telling| telling.state == ReaderState::Moving);
+    let events = (!is_moving).then(|| lab.read(|session| session.timeline().event_count()));
+    let place = (lab.number(), lab.view_version().epoch, telling.map(Telling::step), events);
+    *use_memo(place, |_| lab.read(step_has_causes))
 }
 
 /// Lets the run cut to its next caption, or gives it its usual speed back.
@@ -116,6 +127,7 @@ fn view_reader(
     props: &Props,
     mut telling: Telling,
     is_recap: bool,
+    has_causes: bool,
     homework: Option<&Homework>,
 ) -> Html {
     let Props { place, lab, explanation, glossary, presenter, send, .. } = props.clone();
@@ -135,6 +147,7 @@ fn view_reader(
     let recap = is_recap.then(|| view_recap(&std::mem::take(&mut telling.captions)));
     // The first step only sets the scene, and a question, a task or a move is the reader's.
     let offers_why = telling.step() > 0
+        && has_causes
         && matches!(telling.state, ReaderState::Resting | ReaderState::Moving)
         && (telling.task.is_none() && telling.your_move.is_none() && explanation.is_none())
         && !page_url::view_options().embed;

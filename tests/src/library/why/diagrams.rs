@@ -196,6 +196,22 @@ fn a_waiting_request_shows_the_messages_that_were_blocked() {
 }
 
 #[test]
+fn lanes_that_nothing_reaches_take_little_space() {
+    let mut scenario = Scenario::plain("raft", 1).expect("the protocol exists");
+    let inputs = serde_json::json!([{ "at_us": 10_000, "do": "heal" }]);
+    scenario.inputs = serde_json::from_value(inputs).expect("these are inputs");
+    let played = Played::until(scenario, Time(20_000));
+    let is_input = |event: &u32| {
+        let kind = played.run.log().get(*event).map(|record| record.kind());
+        matches!(kind, Some(EventKind::Input | EventKind::NoEffect))
+    };
+    let heal = (0..played.run.log().len()).find(is_input).expect("it is logged");
+    let diagram = why::sequence_diagram(&played.session, &about(heal), SIZES[0]);
+    assert_eq!(diagram.lanes.len(), 5);
+    assert!(diagram.picture.size.y < 170.0, "{:?}", diagram.picture.size);
+}
+
+#[test]
 fn an_event_that_does_not_exist_has_an_empty_diagram() {
     let session = Played::story("paxos", "adopted-value").session;
     assert_eq!(

@@ -1,12 +1,16 @@
 //! *Why?* explains the thing that it stands beside.
 
 use super::{END, Played};
+use crate::library::tours::{scripts, tours};
+use crate::parallel::for_each_on_all_cores;
+use crate::support::reading::at_step;
 use faultline_explain::playground::narration_at_rest;
 use faultline_explain::why::{self, Asks, Subject};
 use faultline_kernel::{NodeId, Time};
 use faultline_picture::Point;
 use faultline_scenario::library_scenario;
-use faultline_session::{Session, describe};
+use faultline_session::{HeadlessRun, Session, describe};
+use faultline_sim::{EventKind, Input};
 
 const SIZE: Point = Point::new(300.0, 150.0);
 
@@ -40,6 +44,39 @@ fn every_step_of_a_story_has_its_own_subject_with_a_chain_of_causes() {
         (Asks::Cause, Some("commit")),
     ];
     assert_eq!(asked[..expected.len()], expected);
+}
+
+#[test]
+fn a_tour_offers_why_only_with_an_answer_and_never_about_its_own_staging() {
+    let offered = for_each_on_all_cores(&tours(), |id| {
+        let mut offered = 0;
+        for script in scripts(id) {
+            let mut run = HeadlessRun::begin(&script, true).expect("the script is valid");
+            for (step, at) in script.steps.iter().map(|step| step.at_us).enumerate().skip(1) {
+                run.play_until(at);
+                let session = at_step(&script, step);
+                let subject = Subject::of_step(&session);
+                let case = format!("{id}, step {step}: {subject:?}");
+                let main = subject.explanation.events.first().and_then(|it| run.log().get(*it));
+                let input = main.filter(|record| record.kind() == EventKind::Input);
+                let input = input.map(|it| &run.play.run.inputs()[it.other as usize].input);
+                let is_staging = matches!(
+                    input,
+                    Some(Input::Timers { .. } | Input::Hold { .. } | Input::StepByStep)
+                );
+                assert!(!is_staging && !input.is_some_and(Input::is_preparation), "{case}");
+                if why::step_has_causes(&session) {
+                    offered += 1;
+                    let diagram = why::sequence_diagram(&session, &subject.explanation, SIZE);
+                    let has_causes = !diagram.messages.is_empty() || subject.blames_rule;
+                    assert!(has_causes || subject.asks == Asks::Wait, "{case}");
+                    assert!(!subject.statement.is_empty(), "{case}");
+                }
+            }
+        }
+        (offered, id == "raft")
+    });
+    assert!(offered.iter().all(|(count, is_raft)| !is_raft || *count >= 5), "{offered:?}");
 }
 
 #[test]
@@ -86,11 +123,13 @@ fn a_violation_shows_the_rule_that_was_broken() {
         { "at_us": 300_000, "do": "request", "node": "n2", "request": { "propose": "green" } },
     ]);
     playground.inputs = serde_json::from_value(inputs).expect("these are inputs");
-    let session = Played::until(playground, END).session;
-    let violations = session.timeline().broken();
+    let Played { session, run } = Played::until(playground, END);
+    let is_broken =
+        |event: &u32| run.log().get(*event).is_some_and(|it| it.kind() == EventKind::Broken);
+    let violations: Vec<u32> = (0..session.timeline().event_count()).filter(is_broken).collect();
     assert!(!violations.is_empty());
-    for (_, violation) in violations {
-        let subject = Subject::of_event(&session, violation.event);
+    for violation in violations {
+        let subject = Subject::of_event(&session, violation);
         assert_eq!(line_of(&session, &subject), Some("adopt"));
     }
 }

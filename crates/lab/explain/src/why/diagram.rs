@@ -1,5 +1,6 @@
 //! Turns the chosen events into the plain data that `faultline-picture` lays out.
 
+use super::idle_lanes::close_up;
 use super::past_of;
 use super::selection::{Message, SEQUENCE_MESSAGES_MAX, Selection};
 use faultline_kernel::NodeId;
@@ -89,7 +90,7 @@ pub fn sequence_diagram(
         (NodeId(record.node), NodeId(record.other), past.message_kind(message.send).id)
     });
     SequenceDiagram {
-        picture: sequence.in_panel(size),
+        picture: close_up(sequence.in_panel(size), &lanes),
         lanes,
         events,
         messages: messages.collect(),

@@ -6,6 +6,7 @@ pub(crate) mod reasons;
 mod rewording;
 mod selection;
 mod diagram;
+mod idle_lanes;
 mod algorithm;
 mod applied_rules;
 mod subject;
@@ -17,7 +18,7 @@ pub use algorithm::{
 pub(crate) use applied_rules::applied_rules;
 pub use diagram::{SequenceDiagram, sequence_diagram};
 pub use rewording::with_wording;
-pub use subject::{Asks, Subject};
+pub use subject::{Asks, Subject, step_has_causes};
 
 use faultline_picture::Explanation;
 use faultline_session::picture::sequence::past::Past;

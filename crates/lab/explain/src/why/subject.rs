@@ -1,5 +1,6 @@
 //! What *Why?* is asked about: an event, a sentence, a step of a story or a part of the picture.
 
+use super::selection::Selection;
 use super::{explanation_of, past_of};
 use crate::playground::{SentenceRow, sentence_of_event, split_first_sentence};
 use faultline_kernel::illustration::PastRequest;
@@ -9,7 +10,7 @@ use faultline_picture::{Explanation, Part, RequestState, SceneClient};
 use faultline_session::captions::Telling;
 use faultline_session::picture::sequence::past::Past;
 use faultline_session::{DisplayState, Session, describe};
-use faultline_sim::{ClientId, EventKind, MarkLevel, Record};
+use faultline_sim::{ClientId, EventKind, Input, MarkLevel, Record};
 
 /// The subject of *Why?*, in words and as the events that the answer begins with.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -85,45 +86,11 @@ impl Subject {
     /// The last step of the story that the run has reached.
     #[must_use]
     pub fn of_step(session: &Session) -> Self {
-        let (timeline, mut past) = (session.timeline(), present(session));
-        let scenario = timeline.opened_scenario();
-        let times: Vec<Time> = scenario.steps.iter().map(|step| step.at_us).collect();
-        let step = times.iter().rposition(|time| *time <= timeline.moment().time).unwrap_or(0);
-        let Some(&time) = times.get(step) else { return Self::of_nodes(session, &[]) };
-        past.end = past.end.min(past.log.count_until(time));
-        let opening = scenario.open_us.unwrap_or_default().min(times[0]);
-        let before = times.iter().copied().rfind(|earlier| *earlier < time).unwrap_or(opening);
-        let [opening, start] = [opening, before].map(|time| past.log.count_until(time));
-        let targets = scenario.pointer(step).into_iter().flat_map(|pointer| pointer.targets());
-        let parts: Vec<Part> = targets.map(|target| target.part).collect();
-        let nodes: Vec<NodeId> = parts.iter().flat_map(|part| part.nodes()).collect();
-
-        let latest = |kind| latest_since(&past, start, &|record| record.kind() == kind);
-        if let Some(violation) = latest(EventKind::Broken) {
-            return Self::of_event(session, violation);
+        match step_topic(session) {
+            StepTopic::Waiting(client) => Self::of_client(session, client),
+            StepTopic::News(explanation) => Self::of(session, explanation),
+            StepTopic::Earlier(event) => Self::of_events(session, event),
         }
-        let decision = decision_since(&past, start, &nodes);
-        let is_pointed = |client: &SceneClient| {
-            parts.contains(&Part::Clients) || parts.contains(&Part::Client(client.id))
-        };
-        let is_news = |client: &SceneClient| {
-            (start..past.end).contains(&client.request)
-                && decision.is_none_or(|note| past.handler(note) <= client.request)
-        };
-        if let Some(client) = describe::clients(timeline).iter().find(|client| {
-            client.state == RequestState::Waiting && is_pointed(client) && is_news(client)
-        }) {
-            return Self::of_client(session, client.id);
-        }
-        let message = match parts.first() {
-            Some(Part::Way(ends)) => message_since(&past, start, *ends),
-            _ => None,
-        };
-        if let (None, Some(input)) = (message.or(decision), latest(EventKind::Input)) {
-            return Self::of(session, with_flights(&past, input, &nodes));
-        }
-        let earlier = || decision_since(&past, opening, &nodes).or_else(|| origin(&past, &nodes));
-        Self::of_events(session, message.or(decision).or_else(earlier))
     }
 
     /// The last thing that one of these nodes has decided, or that was done to it.
@@ -186,6 +153,89 @@ impl Subject {
     }
 }
 
+/// What a step of a story is about.
+enum StepTopic {
+    /// A client has asked since the step before, and has no answer.
+    Waiting(ClientId),
+    /// Something else has happened since the step before.
+    News(Explanation),
+    /// Nothing has happened to what the step points at, so this is the last thing that did.
+    Earlier(Option<u32>),
+}
+
+/// Whether the last step that the run has reached tells of something new that has causes to show.
+/// It puts nothing into words, so that a tour can ask without the code of the panel.
+#[must_use]
+pub fn step_has_causes(session: &Session) -> bool {
+    match step_topic(session) {
+        StepTopic::Waiting(_) => true,
+        StepTopic::News(explanation) => {
+            let past = past_of(session, &explanation);
+            explanation.events.iter().any(|event| past.is(*event, EventKind::Broken))
+                || !Selection::of(&past, &explanation).messages.is_empty()
+        }
+        StepTopic::Earlier(_) => false,
+    }
+}
+
+fn step_topic(session: &Session) -> StepTopic {
+    let (timeline, mut past) = (session.timeline(), present(session));
+    let scenario = timeline.opened_scenario();
+    let times: Vec<Time> = scenario.steps.iter().map(|step| step.at_us).collect();
+    let step = times.iter().rposition(|time| *time <= timeline.moment().time).unwrap_or(0);
+    let Some(&time) = times.get(step) else { return StepTopic::Earlier(latest_at(&past, &[])) };
+    past.end = past.end.min(past.log.count_until(time));
+    let opening = scenario.open_us.unwrap_or_default().min(times[0]);
+    let before = times.iter().copied().rfind(|earlier| *earlier < time).unwrap_or(opening);
+    let [opening, start] = [opening, before].map(|time| past.log.count_until(time));
+    let targets = scenario.pointer(step).into_iter().flat_map(|pointer| pointer.targets());
+    let parts: Vec<Part> = targets.map(|target| target.part).collect();
+    let nodes: Vec<NodeId> = parts.iter().flat_map(|part| part.nodes()).collect();
+
+    let news = |event| StepTopic::News(Explanation::new(Vec::new(), vec![event]));
+    let latest =
+        |kind| latest_since(&past, start, &|it| it.kind() == kind && !is_staging(&past, it));
+    if let Some(violation) = latest(EventKind::Broken) {
+        return news(violation);
+    }
+    let decision = decision_since(&past, start, &nodes);
+    let is_pointed = |client: &SceneClient| {
+        parts.contains(&Part::Clients) || parts.contains(&Part::Client(client.id))
+    };
+    let is_news = |client: &SceneClient| {
+        (start..past.end).contains(&client.request)
+            && decision.is_none_or(|note| past.handler(note) <= client.request)
+    };
+    if let Some(client) = describe::clients(timeline).iter().find(|client| {
+        client.state == RequestState::Waiting && is_pointed(client) && is_news(client)
+    }) {
+        return StepTopic::Waiting(client.id);
+    }
+    let message = match parts.first() {
+        Some(Part::Way(ends)) => message_since(&past, start, *ends),
+        _ => None,
+    };
+    if let Some(event) = message.or(decision) {
+        return news(event);
+    }
+    if let Some(input) = latest(EventKind::Input) {
+        return StepTopic::News(with_flights(&past, input, &nodes));
+    }
+    StepTopic::Earlier(decision_since(&past, opening, &nodes).or_else(|| origin(&past, &nodes)))
+}
+
+/// Whether an event only arranges the run, as a script does to tell one thing at a time.
+fn is_staging(past: &Past<'_>, record: &Record) -> bool {
+    let is_input = matches!(record.kind(), EventKind::Input | EventKind::NoEffect);
+    let scheduled = past.play.run.inputs().get(record.other as usize).filter(|_| is_input);
+    scheduled.is_some_and(|scheduled| match scheduled.input {
+        Input::Hold { .. } | Input::StepByStep => true,
+        // A script holds a message back by a delay. The reader's own inputs have a position.
+        Input::Delay { .. } => scheduled.after.is_none(),
+        ref input => input.is_preparation(),
+    })
+}
+
 fn present(session: &Session) -> Past<'_> {
     past_of(session, &Explanation::default())
 }
@@ -230,7 +280,7 @@ fn message_since(past: &Past<'_>, start: u32, [from, to]: [Option<NodeId>; 2]) -
 /// The latest decision of these nodes or action on them, or else anything that happened there.
 fn latest_at(past: &Past<'_>, nodes: &[NodeId]) -> Option<u32> {
     let latest = |is_wanted: &dyn Fn(&Record) -> bool| {
-        latest_since(past, 0, &|record| is_at(record, nodes) && is_wanted(record))
+        latest_since(past, 0, &|it| is_at(it, nodes) && is_wanted(it) && !is_staging(past, it))
     };
     let action = latest(&|record| record.kind() == EventKind::Input);
     decision_since(past, 0, nodes).max(action).or_else(|| latest(&|_| true))
