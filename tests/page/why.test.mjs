@@ -69,12 +69,17 @@ test("a long diagram opens at the explained event, although later ones follow", 
   await page.getByRole("heading", { name: /B gives up green and proposes blue. Why/ }).waitFor();
   await page.locator(".why-diagram").getByText("continued:").first().waitFor();
   await page.waitForFunction(() => {
-    const seen = document.querySelector(".why-body").getBoundingClientRect();
+    const [question, tab] = [".why-question", ".tab-panel:has(.why)"]
+      .map((selector) => document.querySelector(selector).getBoundingClientRect());
     const texts = [...document.querySelectorAll(".why-diagram text")];
     const { top, bottom } =
       texts.find((it) => /adopts/.test(it.textContent)).getBoundingClientRect();
-    return seen.top <= top && bottom <= seen.bottom;
+    return tab.top <= question.top + 1 && question.bottom <= top && bottom <= tab.bottom;
   });
+  const scrolls = (bodies) => bodies.some((body) => body.scrollHeight > body.clientHeight + 1);
+  assert.equal(await page.locator(".why-body").evaluateAll(scrolls), false, "only the tab scrolls");
+  const close = await user.button("Close “Why?”").boundingBox();
+  assert.ok(close.width >= 44 && close.height >= 44);
 });
 
 test("a line gets another wording, and Undo brings the original back", async (t) => {

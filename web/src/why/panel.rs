@@ -21,14 +21,12 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The space that stays in sight around a text of the diagram, in pixels.
-const MARGIN: f32 = 8.0;
-/// The space above the first lane of a band, for its labels and for a glimpse of the band before.
-const HEADROOM: f32 = 30.0;
-/// A diagram of this height is shown whole.
-const WHOLE_HEIGHT_MAX: f32 = 215.0;
+/// The space that stays in sight above and below the subject of the diagram, in pixels.
+const MARGIN: f64 = 24.0;
 /// How far from an arrow a click still hits it.
 const REACH: f32 = 16.0;
+/// What scrolls when the halves are stacked.
+const SCROLLING: &str = ".tab-panel, .stage-area > .why";
 
 #[derive(Properties, PartialEq)]
 pub(super) struct PanelProps {
@@ -53,28 +51,26 @@ pub(super) fn WhyPanel(PanelProps { page, subject }: &PanelProps) -> Html {
         let has_chain = !diagram.messages.is_empty();
         *finished.borrow_mut() = (has_chain && !diagram.has_messages_in_flight).then_some(version);
         let event = explanation.events.first().or(diagram.events.last()).copied();
-        (has_chain.then(|| view_diagram(page, &diagram)), event, window_on(&diagram))
+        (has_chain.then(|| view_diagram(page, &diagram)), event, subject_height(&diagram))
     });
     let rule = use_memo((subject.clone(), version, page.question.clone()), |_| {
         subject::rule(page, subject)
     });
-    let (diagram, event, Window { height, below }) = (*drawn).clone();
+    let (diagram, event, height) = (*drawn).clone();
     let list = html! {
         <CauseChain lab={lab.clone()} {version} {event} subject={subject.clone()}
             send={send.clone()} />
     };
     let (has_chain, has_rule) = (diagram.is_some(), rule.is_some());
     let is_list = has_chain && has_rule && *shows_list;
-    use_effect_with((body.clone(), event, below, height, is_list), move |(body, ..)| {
-        let Some(body) = body.cast::<web_sys::HtmlElement>() else { return };
-        // Fails for no such property.
-        let _ = body.style().set_property("--window", &format!("{height}px"));
-        // The body of a diagram scrolls from its end.
-        body.set_scroll_top(-below);
+    // Side by side, each half scrolls by itself.
+    use_effect_with((body.clone(), height, is_list), |(body, height, _)| {
+        body.cast().inspect(|body| scroll_to_subject(body, *height));
     });
-    use_effect_with((panel.clone(), page.question.clone()), |(panel, _)| {
-        let tab = panel.get().and_then(|panel| panel.parent_element());
-        tab.inspect(|tab| tab.set_scroll_top(0));
+    // In a column, a reader who steps through the run stays with the part that they are reading.
+    use_effect_with((panel.clone(), page.question.clone(), size.x, is_list), move |(panel, ..)| {
+        let scrolling = panel.cast().and_then(|it: Element| it.closest(SCROLLING).ok()?);
+        scrolling.inspect(|scrolling| scroll_to_subject(scrolling, height));
     });
     let onclick = move |_: MouseEvent| shows_list.set(!is_list);
     let causes = html! {
@@ -110,12 +106,12 @@ pub(super) fn WhyPanel(PanelProps { page, subject }: &PanelProps) -> Html {
         <section class="why" aria-label={words::plain("page-why")} ref={panel} tabindex="-1"
             aria-describedby="why-question">
             <div class="why-question">
-                <button type="button" class="why-back" aria-label={words::plain("page-why-close")}
+                <h2 id="why-question">{ subject::question(subject) }</h2>
+                <button type="button" class="why-close" aria-label={words::plain("page-why-close")}
                     title={words::plain("page-why-close")}
                     onclick={send.reform(|_: MouseEvent| UserAction::Explain(None))}>
-                    { icon(Icon::Chevron) }
+                    { icon(Icon::Close) }
                 </button>
-                <h2 id="why-question">{ subject::question(subject) }</h2>
             </div>
             <p class="why-reason" hidden={subject.reason.is_empty()}>{ &subject.reason }</p>
             <div class="why-halves">
@@ -154,41 +150,33 @@ fn use_focus_while_open() -> NodeRef {
     element
 }
 
-/// The part of a diagram that is in sight at first, in pixels.
-#[derive(Clone, Copy)]
-struct Window {
-    height: i32,
-    /// How much of the diagram is below it.
-    below: i32,
+/// How far down the diagram the explained event is, or else the end of the latest message.
+fn subject_height(diagram: &SequenceDiagram) -> Option<f32> {
+    let marks = &diagram.picture.marks;
+    let main = marks.iter().filter(|mark| mark.subject == Subject::Pointer);
+    let label = main.flat_map(|mark| &mark.shapes).find_map(|shape| match shape {
+        Shape::Text(rect, ..) => Some(rect.top.midpoint(rect.bottom)),
+        _ => None,
+    });
+    let ends = marks.iter().filter_map(|mark| match mark.shapes.first()? {
+        Shape::Path(points, _) => Some((mark.sent_by?, points.last()?.y)),
+        _ => None,
+    });
+    label.or_else(|| Some(ends.max_by_key(|(sending, _)| *sending)?.1))
 }
 
-/// All of a short diagram, and of a long one the band of the explained event with all its lanes.
-fn window_on(diagram: &SequenceDiagram) -> Window {
-    let end = diagram.picture.size.y;
-    let (top, bottom) = main_band(diagram).filter(|_| end > WHOLE_HEIGHT_MAX).unwrap_or((0.0, end));
-    let (top, bottom) = (top.max(0.0), bottom.min(end));
-    Window { height: (bottom - top).ceil() as i32 + 1, below: (end - bottom) as i32 }
-}
-
-/// The top and the bottom of the band with the explained event, or else of the last band.
-fn main_band(diagram: &SequenceDiagram) -> Option<(f32, f32)> {
-    let texts = |subject: Subject| {
-        let marks = diagram.picture.marks.iter().filter(move |mark| mark.subject == subject);
-        marks.flat_map(|mark| &mark.shapes).filter_map(|shape| match shape {
-            Shape::Text(rect, ..) => Some(*rect),
-            _ => None,
-        })
-    };
-    let lane = |node: Option<&_>| node.copied().map(Subject::InFigure).into_iter().flat_map(texts);
-    let (first, last) = (diagram.lanes.first(), diagram.lanes.last());
-    let main = texts(Subject::Pointer).next();
-    let after_main = main.and_then(|main| lane(last).find(|name| name.bottom > main.top));
-    let last_lane = after_main.or_else(|| lane(last).last())?;
-    let first_lane = lane(first).filter(|name| name.top <= last_lane.top).last()?;
-    let top = main.map_or(f32::MAX, |main| main.top - MARGIN).min(first_lane.top - HEADROOM);
-    let bottom = texts(Subject::Pointer).fold(last_lane.bottom, |low, it| low.max(it.bottom));
-    let is_last = lane(last).all(|name| name.top <= last_lane.top);
-    Some((top, if is_last { diagram.picture.size.y } else { bottom + MARGIN }))
+/// Scrolls to the top, or if the subject is out of sight from there, until that is in the middle.
+fn scroll_to_subject(scrolling: &Element, height: Option<f32>) {
+    scrolling.set_scroll_top(0);
+    let find =
+        |selector| Some(scrolling.query_selector(selector).ok()??.get_bounding_client_rect());
+    let Some((diagram, height)) = find(".why-diagram").zip(height) else { return };
+    let (seen, subject) = (scrolling.get_bounding_client_rect(), diagram.top() + f64::from(height));
+    if subject + MARGIN > seen.bottom() {
+        let covered = find(".why-question").map_or(0.0, |question| question.height());
+        let place = (seen.height() / 2.0).max(covered + MARGIN);
+        scrolling.set_scroll_top((subject - seen.top() - place) as i32);
+    }
 }
 
 fn view_diagram(Props { lab, selection, send, .. }: &Props, diagram: &SequenceDiagram) -> Html {
