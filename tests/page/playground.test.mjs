@@ -382,6 +382,9 @@ slowTest("a reader who has a course is told where its goals do not count", async
   await follow("course=introduction");
   await page.locator(".course-head").waitFor();
   await follow("p=raft&scene=first-leader");
+  await user.node("n1").waitFor();
+  await user.press("Continue");
+  await user.waitUntilStill();
   await page.locator(".sections").getByRole("button", { name: "Playground" }).click();
   const remark = page.getByText("A course counts these goals only in a fresh playground.");
   await remark.waitFor();
