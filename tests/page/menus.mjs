@@ -55,7 +55,7 @@ async function inDropDown(scope, menu, act) {
   if (await opener.isVisible()) await opener.click();
 }
 
-/** Brings the tools, the tabs and the playback controls, if a lesson has left them out. */
+/** Brings the tools, the tabs and the playback controls, if a story has left them out. */
 export async function showTools(scope) {
   const button = scope.getByRole("button", { name: "Tools", exact: true, expanded: false });
   if (await button.isVisible()) await button.click();

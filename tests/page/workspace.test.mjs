@@ -60,12 +60,12 @@ class Walk {
     this.faults.push(...faults.map((fault) => `${this.place}, ${moment}: ${fault}`));
   }
 
-  /** Goes on in a lesson, and lets it solve its tasks, until it has this. */
+  /** Goes on in a story, and lets it solve its tasks, until it has this. */
   async continueTo(selector) {
     const goOn = ".guide .story-continue:not([data-state=moving])";
     for (let presses = 0; presses < 60; presses += 1) {
       await this.tab.waitFor(`${selector}, .answer, ${goOn}`);
-      await this.look("in the lesson");
+      await this.look("in the story");
       if (await this.has(selector)) return;
       await this.tab.click((await this.has(".answer:enabled")) ? ".answer" : goOn);
     }
@@ -179,7 +179,7 @@ for (const [width, height, language] of [
   [390, 664, "en"], [360, 640, "es"], [844, 390, "en"], [1366, 650, "es"],
   ...atNight([390, 664, "es"], [844, 390, "es"], [1366, 650, "en"], [320, 568, "en"]),
 ]) {
-  test(`the stage stays and no control is hidden: ${width} by ${height}, ${language}`, async (t) => {
+  test(`the stage stays, and no control hides: ${width} by ${height}, ${language}`, async (t) => {
     const tab = await Tab.open("Chromium", { size: { width, height }, hasTouch: width < 1000 });
     t.after(() => tab.close());
     await tab.goto((await servePage(t)) + query(language));

@@ -156,7 +156,7 @@ pub(crate) fn action_for_key(
     }
     // Without a story these keys scroll a panel that has the focus.
     let scrolls =
-        || is_within(event, ".page:not([data-guide~=lesson]) :is(.tab-panel, .lower-view)");
+        || is_within(event, ".page:not([data-guide~=story]) :is(.tab-panel, .lower-view)");
     match key.as_str() {
         _ if is_for_control(event) => return None,
         "PageDown" | "PageUp" if !scrolls() => return Some(UserAction::TurnPage(key != "PageUp")),

@@ -56,7 +56,7 @@ pub(crate) enum Route {
     Along,
     /// Back to the visit with this number.
     Back(u32),
-    /// By a setting that turns a graph into a swarm, or a swarm into another run. *Undo* leads back.
+    /// By a setting that turns a graph into a swarm, or a swarm into another run. *Undo* returns.
     Replay,
     /// For a short visit, with the label of the button that leads back and a text beside it.
     Detour(Rc<[String; 2]>),

@@ -73,7 +73,7 @@ pub(crate) enum UserAction {
     FindSetting(String),
     /// Sets whether *Events* lists every message and timer.
     ShowEveryEvent(bool),
-    /// Brings the tools that a lesson leaves out, or puts them away.
+    /// Brings the tools that a story leaves out, or puts them away.
     Unfold(bool),
     /// Pulls a phone's open tab up over the stage, or lets it down.
     PullUp(bool),

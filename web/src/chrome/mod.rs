@@ -31,7 +31,7 @@ pub(crate) struct RunFacts {
     pub(crate) has_task: bool,
     /// Whether messages wait until the reader delivers them.
     pub(crate) has_inboxes: bool,
-    /// Whether the reader of a lesson has asked for its tools.
+    /// Whether the reader of a story has asked for its tools.
     pub(crate) is_unfolded: bool,
 }
 
@@ -100,10 +100,10 @@ pub(crate) struct Chrome {
     pub(crate) stage: Staged,
     pub(crate) tabs: Tabs,
     /// Whether the guide tells a story, and so is taller.
-    pub(crate) is_lesson: bool,
-    /// Whether a button brings the tools that a lesson leaves out.
+    pub(crate) tells_story: bool,
+    /// Whether a button brings the tools that a story leaves out.
     pub(crate) can_unfold: bool,
-    /// Whether the lesson leaves some out in a wide window too.
+    /// Whether the story leaves some out in a wide window too.
     pub(crate) is_calm: bool,
     /// Whether the playback controls are in their slot.
     pub(crate) has_playback: bool,
@@ -204,13 +204,13 @@ pub(crate) fn chrome(
     let stage = stage(mode, run);
     let guide = guide(mode, run, stage, grid);
     let may = Permissions::of(mode, run, options);
-    let is_lesson = guide == Guide::Tour || guide == Guide::Story && run.has_story && !has_editor;
+    let tells_story = guide == Guide::Tour || guide == Guide::Story && run.has_story && !has_editor;
     let tabs = Tabs::of(guide, grid.side, run, may.change, (options, size));
     let has_toolbar = may.change && (guide != Guide::Tour || run.is_unfolded && !run.has_task);
     let has_data = is_in_text || address.panels.has_column();
     // In a frame, *Continue* is enough for a story, unless the address names panels.
     let is_calm = guide == Guide::Tour
-        || is_lesson && address.embed && !address.details && grid.has_time && !is_in_text;
+        || tells_story && address.embed && !address.details && grid.has_time && !is_in_text;
     let has_timeline = !matches!(guide, Guide::Welcome | Guide::Tour);
     Chrome {
         grid,
@@ -225,8 +225,8 @@ pub(crate) fn chrome(
         guide,
         stage,
         tabs,
-        is_lesson,
-        can_unfold: is_lesson
+        tells_story,
+        can_unfold: tells_story
             && grid.side == Side::Column
             && !(guide == Guide::Tour && run.has_task),
         has_notices: !matches!(guide, Guide::Silent | Guide::Welcome | Guide::Script)

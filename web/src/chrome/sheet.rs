@@ -45,15 +45,15 @@ impl Tabs {
             may_change && (has_all_settings || is_playground),
             panels.properties || run.is_example,
         ];
-        let is_lesson = guide == Guide::Tour || run.has_story && !is_playground;
+        let tells_story = guide == Guide::Tour || run.has_story && !is_playground;
         let is_named = options.address.details && !run.is_example;
         let is_wide = size == SizeClass::Wide && !run.is_example && side != Side::Editor;
-        let opens = if is_lesson && guide == Guide::Tour {
+        let opens = if tells_story && guide == Guide::Tour {
             is_named
         } else {
-            is_named && (is_wide || is_lesson || !is_playground)
-                || (is_wide || run.kind == RunKind::Recording) && !is_lesson
-                || run.has_inboxes && (is_wide || !is_lesson)
+            is_named && (is_wide || tells_story || !is_playground)
+                || (is_wide || run.kind == RunKind::Recording) && !tells_story
+                || run.has_inboxes && (is_wide || !tells_story)
         };
         // What a recording is checked for is its result.
         let order = match run.kind {
@@ -61,7 +61,13 @@ impl Tabs {
             _ => [Tab::Events, Tab::Guarantees],
         };
         let first = order.into_iter().find(|tab| opens && offered[*tab as usize]);
-        Self { offered, first, can_close: !is_wide || is_lesson, has_all_events, has_all_settings }
+        Self {
+            offered,
+            first,
+            can_close: !is_wide || tells_story,
+            has_all_events,
+            has_all_settings,
+        }
     }
 
     pub(crate) fn has(self, tab: Tab) -> bool {
@@ -77,7 +83,7 @@ impl Tabs {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub(crate) struct Sheet {
     pub(crate) choice: TabChoice,
-    /// Whether the reader of a lesson has asked for its tools.
+    /// Whether the reader of a story has asked for its tools.
     pub(crate) is_unfolded: bool,
     /// Whether a phone's sheet covers the stage, for a long list.
     pub(crate) is_pulled_up: bool,

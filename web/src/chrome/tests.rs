@@ -4,6 +4,7 @@ use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::tour_place::TourPlace;
 use crate::actions::user_actions::{Dialog, Tab, Tool, UserAction};
 use faultline_scenario::Input;
+use faultline_scenario::listings::FEATURED;
 use faultline_session::Command;
 
 const STORY: RunFacts = RunFacts {
@@ -17,8 +18,8 @@ const STORY: RunFacts = RunFacts {
 };
 const PLAYGROUND: RunFacts = RunFacts { has_story: false, is_in_playground: true, ..STORY };
 const TOUR: Mode = Mode::Tour(TourPlace {
-    id: "raft",
-    protocol: "raft",
+    id: FEATURED[0],
+    protocol: FEATURED[0],
     script: 0,
     step: 0,
     is_one_chapter: false,
@@ -43,7 +44,7 @@ fn pages() -> Vec<(Mode, RunFacts)> {
         (Mode::Run, of_kind(RunKind::Recording)),
         (Mode::Run, of_kind(RunKind::Diagram)),
         (TOUR, STORY),
-        (Mode::Script("raft".into()), STORY),
+        (Mode::Script(FEATURED[0].into()), STORY),
         (ask("break"), PLAYGROUND),
         (ask("compare"), PLAYGROUND),
         (Mode::Place(ConceptsPage::Map), STORY),
@@ -168,7 +169,7 @@ fn a_presentation_has_only_a_caption_unless_it_shows_an_editor() {
     }
     assert_eq!(guide(&Mode::Run, of_kind(RunKind::Program)), Guide::Story);
     assert_eq!(guide(&Mode::Run, of_kind(RunKind::Diagram)), Guide::Silent);
-    assert_eq!(guide(&Mode::Script("raft".into()), STORY), Guide::Script);
+    assert_eq!(guide(&Mode::Script(FEATURED[0].into()), STORY), Guide::Script);
     let figure = with_query(&Mode::Run, of_kind(RunKind::Program), "figure=1", Host::Figure);
     assert_eq!((figure.guide, figure.header), (Guide::Caption, Header::Hidden));
 }

@@ -1,5 +1,5 @@
-//! The bar above an item: the course, the place in it, and the ways on and back. What comes and goes
-//! is said in the guide: the item's note and goal, and the way back for a reader who has left.
+//! The bar above an item: the course, the place in it, and the ways on and back. What comes and
+//! goes is said in the guide: the item's note and goal, and the way back for a reader who has left.
 
 use super::parts::{item_title, link_to, points, request, standing_class};
 use super::screen::{HAND_IN, ReachedScreen, Screen};

@@ -96,7 +96,9 @@ pub(super) fn Journal(props: &Props) -> Html {
     };
     html! {
         <section class="journal" aria-labelledby="journal-title">
-            <h2 id="journal-title" class="visually-hidden">{ words::plain("page-playground-journal") }</h2>
+            <h2 id="journal-title" class="visually-hidden">
+                { words::plain("page-playground-journal") }
+            </h2>
             <div ref={list} onpointerenter={hold(Some(props.lines.clone()))}
                 onpointerleave={hold(None)}>
                 <ol>{ for lines.iter().enumerate().map(line) }</ol>

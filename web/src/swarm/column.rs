@@ -111,7 +111,9 @@ impl SwarmRun {
         };
         html! {
             <section class="journal" aria-labelledby="journal-title">
-                <h2 id="journal-title" class="visually-hidden">{ words::plain("page-playground-journal") }</h2>
+                <h2 id="journal-title" class="visually-hidden">
+                    { words::plain("page-playground-journal") }
+                </h2>
                 <div><ol>{ for lines.iter().enumerate().map(line) }</ol></div>
             </section>
         }

@@ -142,7 +142,8 @@ fn view_mode_menu(props: &Props, protocol: &str, system: &dyn Fn(&&'static str) 
             { view_sections(props, protocol) }
         </div>
         <>{ for FEATURED.iter().map(system) }</>
-        { button(&props.send, "of-library", "page-all-systems", None, show(Dialog::Systems), false) }
+        { button(&props.send, "of-library", "page-all-systems", None, show(Dialog::Systems),
+            false) }
         if loader::has_first_screen() {
             { link("", "", words::plain("page-first-screen")) }
         }

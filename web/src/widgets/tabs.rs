@@ -64,7 +64,7 @@ impl TabsView<'_> {
         }
     }
 
-    /// The button that brings a lesson's tools, or on a phone pulls the open tab up.
+    /// The button that brings a story's tools, or on a phone pulls the open tab up.
     fn view_switch(&self) -> Html {
         let Sheet { is_unfolded, is_pulled_up, .. } = self.sheet;
         let size = if is_pulled_up { "page-pull-down" } else { "page-pull-up" };

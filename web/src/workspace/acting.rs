@@ -107,7 +107,7 @@ impl Workspace {
         }
     }
 
-    /// Brings a lesson's tools, or puts them away with all that was opened from them.
+    /// Brings a story's tools, or puts them away with all that was opened from them.
     fn unfold(&mut self, is_unfolded: bool) {
         let visit = &mut self.visits.shown;
         visit.sheet.is_unfolded = is_unfolded;

@@ -71,7 +71,7 @@ impl Workspace {
             Some(_) if visit.sheet.is_pulled_up => "pulled-up",
             Some(_) if visit.asks_why_in_tab(chrome) => "why",
             Some(_) => "tab",
-            None if !chrome.is_lesson || visit.sheet.is_unfolded => "resting",
+            None if !chrome.tells_story || visit.sheet.is_unfolded => "resting",
             // These need the tools.
             None if chrome.has_toolbar && (visit.tool.is_some() || visit.facts().has_task) => {
                 "task"
@@ -238,9 +238,9 @@ fn guide_kind(chrome: Chrome) -> &'static str {
         _ if chrome.hides_guide => "hidden",
         Guide::Silent => "hidden",
         Guide::Script => "script",
-        Guide::Tour => "lesson tour",
-        _ if chrome.is_lesson && !chrome.has_playback => "lesson calm",
-        _ if chrome.is_lesson => "lesson",
+        Guide::Tour => "story tour",
+        _ if chrome.tells_story && !chrome.has_playback => "story calm",
+        _ if chrome.tells_story => "story",
         _ => "brief",
     }
 }

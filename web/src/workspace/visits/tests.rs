@@ -6,11 +6,15 @@ use crate::chrome::Section;
 use crate::opening::scenario_loading::request_fragment;
 use crate::why::Question;
 use faultline_kernel::{NodeId, Time};
+use faultline_scenario::listings::FEATURED;
 use faultline_scenario::{Input, link};
+use std::sync::LazyLock;
 
-const STORY: &str = "p=raft&scene=first-leader";
-const PLAYGROUND: &str = "p=paxos&scene=playground";
-const SWARM: &str = "p=rumour&scene=ten-thousand";
+const RAFT: &str = FEATURED[0];
+const PAXOS: &str = FEATURED[1];
+static STORY: LazyLock<String> = LazyLock::new(|| format!("p={RAFT}&scene=first-leader"));
+static PLAYGROUND: LazyLock<String> = LazyLock::new(|| format!("p={PAXOS}&scene=playground"));
+static SWARM: LazyLock<String> = LazyLock::new(|| format!("p={}&scene=ten-thousand", FEATURED[2]));
 
 /// A browser's tab, with its history.
 struct Tab {
@@ -82,22 +86,21 @@ fn run_of(request: &ScenarioRequest) -> Scenario {
     let fragment = request_fragment(request);
     let run =
         fragment.split("&ask").next().filter(|run| run.contains('=') && request.place().is_none());
-    link::decode(run.unwrap_or(STORY)).expect("the link is valid")
+    link::decode(run.unwrap_or(&STORY)).expect("the link is valid")
 }
 
 fn every_mode() -> Vec<ScenarioRequest> {
-    let tour =
-        TourPlace { id: "raft", protocol: "raft", script: 1, step: 0, is_one_chapter: false };
+    let tour = TourPlace { id: RAFT, protocol: RAFT, script: 1, step: 0, is_one_chapter: false };
     vec![
         ScenarioRequest { source: Source::FirstScreen, ..by_link("") },
-        by_link(STORY),
-        by_link(PLAYGROUND),
-        by_link(SWARM),
+        by_link(&STORY),
+        by_link(&PLAYGROUND),
+        by_link(&SWARM),
         by_link("map"),
         by_link("c=quorum&run"),
-        by_link(&format!("{PLAYGROUND}&ask=break")),
-        by_link(&format!("{PLAYGROUND}&ask=compare")),
-        ScenarioRequest { tour: Some(tour), ..by_link(STORY) },
+        by_link(&format!("{}&ask=break", *PLAYGROUND)),
+        by_link(&format!("{}&ask=compare", *PLAYGROUND)),
+        ScenarioRequest { tour: Some(tour), ..by_link(&STORY) },
     ]
 }
 
@@ -123,27 +126,27 @@ fn arriving_from_any_mode_equals_arriving_directly_and_back_restores_the_visit()
 
 #[test]
 fn each_protocol_and_each_section_leads_back_to_its_last_visit() {
-    let mut tab = Tab::open(by_link(STORY));
+    let mut tab = Tab::open(by_link(&STORY));
     tab.use_everything();
     let story = tab.shown();
-    tab.go(by_link(PLAYGROUND));
+    tab.go(by_link(&PLAYGROUND));
     for _ in 0..40 {
         tab.go(by_link("map"));
     }
     let left = &tab.visits.left;
-    assert!(left.0.len() < 20 && left.latest("paxos", None).is_some());
-    assert!(left.latest("raft", Some(Section::Playground)).is_none());
-    tab.go(left.latest("raft", Some(Section::Stories)).expect("it is kept").request());
+    assert!(left.0.len() < 20 && left.latest(PAXOS, None).is_some());
+    assert!(left.latest(RAFT, Some(Section::Playground)).is_none());
+    tab.go(left.latest(RAFT, Some(Section::Stories)).expect("it is kept").request());
     assert!(tab.shown() == story);
 }
 
 #[test]
 fn recent_runs_keep_the_readers_work_among_many_other_visits() {
-    let mut tab = Tab::open(by_link(PLAYGROUND));
+    let mut tab = Tab::open(by_link(&PLAYGROUND));
     tab.use_everything();
     let work = tab.shown();
     for seed in 0..30 {
-        tab.go(by_link(&format!("p=raft&seed={seed}")));
+        tab.go(by_link(&format!("p={RAFT}&seed={seed}")));
         tab.go(by_link("map"));
     }
     let recent = tab.visits.left.recent();
@@ -157,11 +160,11 @@ fn recent_runs_keep_the_readers_work_among_many_other_visits() {
 #[test]
 fn undo_leads_back_through_swarms_that_have_replaced_each_other() {
     let replay = |link: &str| ScenarioRequest { route: Route::Replay, ..by_link(link) };
-    let mut tab = Tab::open(by_link(PLAYGROUND));
+    let mut tab = Tab::open(by_link(&PLAYGROUND));
     tab.use_everything();
     let graph = tab.shown();
-    tab.go(replay(SWARM));
-    tab.go(replay(SWARM));
+    tab.go(replay(&SWARM));
+    tab.go(replay(&SWARM));
     for _ in 0..2 {
         let number = tab.visits.shown.trail.undo_to.expect("it has replaced a run");
         tab.go(tab.visits.left.get(number).expect("that is kept").request());
@@ -172,7 +175,7 @@ fn undo_leads_back_through_swarms_that_have_replaced_each_other() {
 
 #[test]
 fn a_scenario_that_does_not_open_changes_nothing() {
-    let mut tab = Tab::open(by_link(STORY));
+    let mut tab = Tab::open(by_link(&STORY));
     tab.use_everything();
     let (before, invalid) = (tab.shown(), Err("no such protocol".to_owned()));
     let outcome = tab.visits.go(&by_link("p=none"), invalid, Departure::default(), &tab.options);
