@@ -105,7 +105,7 @@ pub(crate) struct Chrome {
     pub(crate) can_unfold: bool,
     /// Whether the story leaves some out in a wide window too.
     pub(crate) is_calm: bool,
-    /// Whether the playback controls are in their slot.
+    /// Whether the playback controls are in sight.
     pub(crate) has_playback: bool,
     /// Whether warnings and answers are in the guide. Without one they lie over the page.
     pub(crate) has_notices: bool,

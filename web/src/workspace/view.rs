@@ -191,7 +191,7 @@ impl Workspace {
             Guide::Welcome => Some(view_tours()),
             Guide::Tour if chrome.grid.side != Side::Caption => None,
             Guide::Tour | Guide::Script => figure_view::loaded().map(|chunk| (chunk.projector)()),
-            _ if !chrome.grid.has_time => None,
+            Guide::Caption => None,
             _ => {
                 let until = stage_handling::loaded().filter(|_| chrome.has_toolbar);
                 Some(html! {

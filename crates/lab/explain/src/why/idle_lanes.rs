@@ -1,28 +1,28 @@
 //! Moves the lanes of a sequence diagram together where nothing is drawn between them.
 
 use faultline_kernel::NodeId;
-use faultline_picture::{Picture, Shape, Subject};
+use faultline_picture::{Picture, Rect, Shape, Subject};
 
 /// The space that stays above and below the name of a lane, in pixels.
 const MARGIN: f32 = 2.0;
 
 /// The picture without the empty strips between its `lanes`, which are given from top to bottom.
 pub(super) fn close_up(mut picture: Picture, lanes: &[NodeId]) -> Picture {
-    let mut names: Vec<(NodeId, f32, f32)> = Vec::new();
-    for mark in &picture.marks {
-        let Subject::InFigure(node) = mark.subject else { continue };
-        names.extend(mark.shapes.iter().filter_map(|shape| match shape {
-            Shape::Text(rect, ..) => Some((node, rect.top - MARGIN, rect.bottom + MARGIN)),
+    // From the top to the bottom of a lane's name and of the words on its bars.
+    let extent = |node: NodeId| {
+        let marks = picture.marks.iter().filter(|mark| mark.subject == Subject::InFigure(node));
+        let texts = marks.flat_map(|mark| &mark.shapes).filter_map(|shape| match shape {
+            Shape::Text(rect, ..) => Some(*rect),
             _ => None,
-        }));
-    }
+        });
+        texts.reduce(Rect::joined).map(|rect| rect.grown(MARGIN))
+    };
     let is_free = |top: f32, bottom: f32| {
         let mut shapes = picture.marks.iter().flat_map(|mark| &mark.shapes);
         top < bottom && !shapes.any(|shape| needs(shape, top, bottom))
     };
-    let strips: Vec<(f32, f32)> = (names.iter().zip(names.iter().skip(1)))
-        .filter(|(upper, lower)| lanes.windows(2).any(|pair| pair == [upper.0, lower.0]))
-        .map(|(upper, lower)| (upper.2, lower.1))
+    let strips: Vec<(f32, f32)> = (lanes.windows(2))
+        .filter_map(|pair| Some((extent(pair[0])?.bottom, extent(pair[1])?.top)))
         .filter(|(top, bottom)| is_free(*top, *bottom))
         .collect();
     let lift = |y: &mut f32| {
