@@ -6,9 +6,11 @@ use js_sys::Uint8Array;
 use std::cell::RefCell;
 use std::rc::Rc;
 
+type NamedFile = (&'static str, Rc<[u8]>);
+
 thread_local! {
     /// The files that have been read, because a film asks for them in every frame.
-    static FILES: RefCell<Vec<(&'static str, Rc<[u8]>)>> = const { RefCell::new(Vec::new()) };
+    static FILES: RefCell<Vec<NamedFile>> = const { RefCell::new(Vec::new()) };
 }
 
 /// An SVG picture with the faces that its texts need, because neither a file nor an image can use

@@ -48,14 +48,16 @@ struct PointedEvent {
     causes: Vec<u32>,
 }
 
+/// Where the pointer was pressed, the moment that was shown then, and the finger if it is one.
+type Press = (i32, Time, Option<Finger>);
+
 /// What the pointer acts on.
 struct Surface {
     props: LowerViewProps,
     element: NodeRef,
     drawing: Drawing,
     window: Span,
-    /// Where the pointer was pressed, and the moment that was shown then.
-    dragged_from: Rc<Cell<Option<(i32, Time, Option<Finger>)>>>,
+    dragged_from: Rc<Cell<Option<Press>>>,
     /// The event at which it was released without a drag.
     clicked: Rc<Cell<Option<u32>>>,
     pointed: UseStateSetter<Option<PointedEvent>>,

@@ -60,6 +60,9 @@ impl TabsView<'_> {
                 if is_marked {
                     <i role="img" aria-label={words::plain("page-broken")}>{ "!" }</i>
                 }
+                if self.chrome.tabs.can_close {
+                    { icon(Icon::Close) }
+                }
             </button>
         }
     }

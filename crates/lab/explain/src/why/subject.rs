@@ -88,7 +88,7 @@ impl Subject {
     pub fn of_step(session: &Session) -> Self {
         match step_topic(session) {
             StepTopic::Waiting(client) => Self::of_client(session, client),
-            StepTopic::News(explanation) => Self::of(session, explanation),
+            StepTopic::News(explanation) => Self::of(session, *explanation),
             StepTopic::Earlier(event) => Self::of_events(session, event),
         }
     }
@@ -158,7 +158,7 @@ enum StepTopic {
     /// A client has asked since the step before, and has no answer.
     Waiting(ClientId),
     /// Something else has happened since the step before.
-    News(Explanation),
+    News(Box<Explanation>),
     /// Nothing has happened to what the step points at, so this is the last thing that did.
     Earlier(Option<u32>),
 }
@@ -192,7 +192,7 @@ fn step_topic(session: &Session) -> StepTopic {
     let parts: Vec<Part> = targets.map(|target| target.part).collect();
     let nodes: Vec<NodeId> = parts.iter().flat_map(|part| part.nodes()).collect();
 
-    let news = |event| StepTopic::News(Explanation::new(Vec::new(), vec![event]));
+    let news = |event| StepTopic::News(Box::new(Explanation::new(Vec::new(), vec![event])));
     let latest =
         |kind| latest_since(&past, start, &|it| it.kind() == kind && !is_staging(&past, it));
     if let Some(violation) = latest(EventKind::Broken) {
@@ -219,7 +219,7 @@ fn step_topic(session: &Session) -> StepTopic {
         return news(event);
     }
     if let Some(input) = latest(EventKind::Input) {
-        return StepTopic::News(with_flights(&past, input, &nodes));
+        return StepTopic::News(Box::new(with_flights(&past, input, &nodes)));
     }
     StepTopic::Earlier(decision_since(&past, opening, &nodes).or_else(|| origin(&past, &nodes)))
 }
