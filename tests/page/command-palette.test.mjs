@@ -153,3 +153,30 @@ test("another name of a system leads to the story that suits it", async (t) => {
   await user.page.getByRole("combobox", { name: /^Find/ }).fill("dynamo stale read");
   await user.page.getByRole("option", { name: /One is enough/ }).waitFor();
 });
+
+/** Names of algorithms, and the stories that they name. */
+const NAMED = [
+  ["bully", "election", "the-bully"],
+  ["the bully algorithm", "election", "the-bully"],
+  ["3PC", "commit", "three-phases"],
+  ["Ricart", "mutex", "delayed-reply"],
+  ["Maekawa's algorithm", "mutex", "quorums"],
+  ["token ring", "mutex", "token-ring"],
+  ["rendezvous hashing", "partitioning", "highest-bid"],
+  ["phi accrual", "detector", "phi-adapts"],
+  ["Cristian", "clocks", "setting-a-clock"],
+];
+
+for (const [opener, role] of [[/^Find/, "combobox"], ["All systems", "searchbox"]]) {
+  test(`Enter opens the story that the words name: ${role}`, async (t) => {
+    const user = await PageUser.open(t, browser, await servePage(t), { story: true });
+    for (const [words, protocol, story] of NAMED) {
+      await user.press(opener);
+      const field = user.page.getByRole(role, { name: /^Find a / });
+      await field.fill(words);
+      await field.press("Enter");
+      await user.page.waitForURL(new RegExp(`#p=${protocol}&scene=${story}\\b`));
+    }
+    assert.deepEqual(user.pageErrors, []);
+  });
+}

@@ -339,7 +339,5 @@ export async function openStory(page, protocol, title) {
   const card = dialog.getByRole("group", { name: protocol, exact: true });
   await card.getByRole("button", { name: /^\d+ (stor|of)/ }).click();
   await dialog.locator(".stories").waitFor();
-  const folded = dialog.locator(".library-repeated:not([open]) summary");
-  if (await folded.count()) await folded.click();
   await dialog.getByRole("button", { name: new RegExp(`^${title}`) }).first().click();
 }

@@ -230,7 +230,7 @@ slowTest("the stories of a protocol are listed with their summaries on a fresh p
   assert.deepEqual([(await summaries.allTextContents()).includes(""), pageErrors], [false, []]);
 });
 
-test("a list begins with its tours, and has every story under a topic or folded", async (t) => {
+test("a list begins with its tours, and shows every story under a topic", async (t) => {
   // Raft's first story would unfold the list that it is in.
   const { page, pageErrors } = await open(t, "?autoplay=0#p=echo");
   await press(page, "All systems");
@@ -239,11 +239,7 @@ test("a list begins with its tours, and has every story under a topic or folded"
   await stories.click();
   const list = page.locator(".stories");
   assert.equal(await list.getByRole("heading").first().innerText(), "Elections");
-  const repeated = list.locator(".library-repeated .story-card").first();
-  await repeated.waitFor({ state: "attached" });
-  assert.ok(await repeated.isHidden());
-  await list.getByText("Stories that a tour already covers").click();
-  const titles = await list.locator(".story-card b").allInnerTexts();
+  const titles = await list.locator(".story-card b:visible").allInnerTexts();
   assert.deepEqual([titles[0], new Set(titles).size], ["Tour: Raft", count + 2]);
   await list.locator(".story-card").first().click();
   await page.waitForURL(/#tour=raft/);

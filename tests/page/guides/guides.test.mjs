@@ -29,8 +29,6 @@ async function openStory(guide) {
   await guide.press("Open the playground");
   await guide.press("Stories");
   await guide.page.getByRole("dialog").waitFor();
-  await guide.see("Stories that a tour already covers");
-  await guide.page.locator(".library-repeated > summary").click();
   await guide.press("A leader is cut off");
   await guide.page.getByRole("heading", { level: 1, name: "A leader is cut off" }).waitFor();
   await waitUntilStill(guide.page);

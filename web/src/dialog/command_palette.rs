@@ -54,6 +54,8 @@ pub(crate) struct PaletteEntry {
     concept: Option<&'static str>,
     /// The protocol that it is about, under which *All systems* finds it.
     pub(super) system: Option<&'static str>,
+    /// The id of the story that it opens.
+    pub(super) story: Option<&'static str>,
     words: Searchable,
     /// What choosing it does.
     action: UserAction,
@@ -63,7 +65,8 @@ impl PaletteEntry {
     /// An entry that is found by its name alone.
     pub(crate) fn new(name: String, action: UserAction) -> Self {
         let words = Searchable::new("", &name, "", "");
-        Self { name, summary: String::new(), text: "", concept: None, system: None, words, action }
+        let (summary, text, concept, system, story) = Default::default();
+        Self { name, summary, text, concept, system, story, words, action }
     }
 
     /// An entry whose name begins with what it belongs to.
@@ -348,6 +351,7 @@ pub(crate) fn other_pages() -> impl Iterator<Item = PaletteEntry> {
             text: texts.and_then(|texts| texts.concept(&concept.id)).unwrap_or_default(),
             concept: Some(&concept.id),
             system: concept.live.scenario.split_once('/').map(|(protocol, _)| protocol),
+            story: None,
             words: Searchable::concept(concept, texts),
             action: UserAction::Request(ScenarioRequest::link(page)),
         }
@@ -411,15 +415,15 @@ fn story_entries(rows: Vec<(LibraryRow, &'static str)>) -> impl Iterator<Item = 
         // With the other names of its system, “dynamo stale read” finds a story.
         let whole_text = [text, " ", &names].concat();
         let words = Searchable::new(&protocol, title, summary, &whole_text);
-        let words = words.first_for(&own_aliases(row.protocol, Some(row.id)));
+        let words = words.also_called(&own_aliases(row.protocol, Some(row.id)));
         let entry = PaletteEntry::in_group(&protocol, title, summary, action);
-        PaletteEntry { text, words, system: Some(row.protocol), ..entry }
+        PaletteEntry { text, words, system: Some(row.protocol), story: Some(row.id), ..entry }
     })
 }
 
 /// The aliases of a system or a story. One such as “quorum” is left to the concept of that name.
 fn own_aliases(protocol: &str, story: Option<&str>) -> Vec<&'static str> {
-    let is_concept = |id: &str| glossary::map().is_none_or(|map| map.get(id).is_some());
+    let is_concept = |id: &str| glossary::map().is_some_and(|map| map.get(id).is_some());
     let mut names = aliases_of(protocol, story);
     names.retain(|alias| !is_concept(alias) && !is_concept(alias.trim_end_matches('s')));
     names

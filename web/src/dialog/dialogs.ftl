@@ -264,7 +264,6 @@ page-library-stories = { $count ->
 }
 page-library-read = { $done } of { $count } read
 page-library-tour = Tour: { $system }
-page-library-repeated = Stories that a tour already covers ({ $count })
 page-group-agreement = Reaching agreement
 page-group-spreading = Gossip and failure detection
 page-group-data = Replicating and partitioning data

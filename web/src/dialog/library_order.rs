@@ -9,8 +9,8 @@ use faultline_scenario::listings::{GROUPS, TOPICS};
 pub(super) struct System {
     pub(super) id: &'static str,
     pub(super) summary: &'static str,
-    /// The other name by which the reader has found it, which may be that of a variant.
-    pub(super) alias: Option<&'static str>,
+    /// The story that the reader's words name, such as that of a variant.
+    pub(super) story: Option<&'static str>,
 }
 
 /// The three fields of each line of a listing.
@@ -25,7 +25,7 @@ pub(super) fn fields(listing: &'static str) -> impl Iterator<Item = [&'static st
 pub(super) fn groups() -> Vec<(&'static str, Vec<System>)> {
     let mut groups: Vec<(&str, Vec<System>)> = Vec::new();
     for [id, group, summary] in fields(GROUPS) {
-        let system = System { id, summary, alias: None };
+        let system = System { id, summary, story: None };
         match groups.iter_mut().find(|(name, _)| *name == group) {
             Some((_, systems)) => systems.push(system),
             None => groups.push((group, vec![system])),

@@ -168,18 +168,22 @@ impl Shelf<'_> {
     }
 
     fn view_card(&self, system: &System, thumbnails: &Thumbnails) -> Html {
-        let System { id, summary, .. } = *system;
+        let System { id, summary, story } = *system;
         let stories = self.rows.iter().filter(|row| row.protocol == id);
         let (count, read) =
             (stories.clone().count(), stories.filter(|row| self.is_read(row)).count());
         let word = if read == 0 { "page-library-stories" } else { "page-library-read" };
         let title = protocol_title(id);
+        let name = match self.rows.iter().find(|row| row.protocol == id && Some(row.id) == story) {
+            Some(row) => [&title, " · ", words::translated(&row.title)].concat(),
+            None => title.clone(),
+        };
         let introduce = self.introduction(system).map(|open| close_and(&self.props.send, open));
         html! {
             <li class="system-card">
                 { thumbnails.view(id) }
-                <div role="group" aria-label={title.clone()}>
-                    <h4><button type="button" onclick={introduce}>{ title }</button></h4>
+                <div role="group" aria-label={title}>
+                    <h4><button type="button" onclick={introduce}>{ name }</button></h4>
                     <button type="button" onclick={self.show(Some(id))}>
                         { words::say(word, &[("done", read.into()), ("count", count.into())]) }
                     </button>
@@ -189,12 +193,12 @@ impl Shelf<'_> {
         }
     }
 
-    /// Without a tour, a system is introduced by the story of that name, or else by its first.
-    fn introduction(&self, &System { id, alias, .. }: &System) -> Option<UserAction> {
+    /// Opens the story that the reader has named, or else the system's tour or its first story.
+    fn introduction(&self, &System { id, story, .. }: &System) -> Option<UserAction> {
+        let open = |story| ScenarioRequest::library(id, story);
         let first = topics(id, self.rows).into_iter().flat_map(|(_, rows)| rows).next();
-        let tour = tours::link_for_system(id);
-        let link = tour.or(alias.map(|alias| ["p=", alias].concat())).map(ScenarioRequest::link);
-        link.or(first.map(|row| ScenarioRequest::library(id, row.id))).map(UserAction::Request)
+        let tour = tours::link_for_system(id).map(ScenarioRequest::link);
+        story.map(open).or(tour).or(first.map(|row| open(row.id))).map(UserAction::Request)
     }
 
     fn view_system(&self, protocol: &'static str) -> Html {
@@ -206,11 +210,6 @@ impl Shelf<'_> {
                 </section>
             }
         };
-        let (mut topics, mut repeated) = (topics(protocol, self.rows), Vec::new());
-        for (_, rows) in &mut topics {
-            repeated.extend(rows.extract_if(.., |row| tours::repeats(protocol, row.id)));
-        }
-        topics.retain(|(_, rows)| !rows.is_empty());
         let tours = tours::of_system(protocol).map(|tour| self.view_tour(tour, tour_title(tour)));
         html! {
             <div key={protocol} class="stories">
@@ -228,22 +227,8 @@ impl Shelf<'_> {
                     <>{ for tours }</>
                     { self.view_go_on(Some(protocol)) }
                 </div>
-                <>{ for topics.into_iter().map(view_topic) }</>
-                { self.view_repeated(&repeated) }
+                <>{ for topics(protocol, self.rows).into_iter().map(view_topic) }</>
             </div>
-        }
-    }
-
-    /// The stories that a tour retells. They are folded away unless one of them is open.
-    fn view_repeated(&self, rows: &[&LibraryRow]) -> Html {
-        let summary = words::say("page-library-repeated", &[("count", rows.len().into())]);
-        html! {
-            if !rows.is_empty() {
-                <details class="library-repeated" open={rows.iter().any(|row| self.is_open(row))}>
-                    <summary>{ summary }</summary>
-                    <ul>{ for rows.iter().map(|row| self.view_story(row)) }</ul>
-                </details>
-            }
         }
     }
 

@@ -1,12 +1,12 @@
 //! Finds systems by their own names, and by the stories and concepts that *Find* finds.
 
-use super::command_palette::{Listed, other_pages, use_entries};
+use super::command_palette::{Listed, PaletteEntry, other_pages, use_entries};
 use super::library_order::{System, fields};
 use crate::base::words;
 use faultline_concepts::search::{Query, Searchable};
 use faultline_scenario::listings::GROUPS;
 use faultline_scenario::protocol_title;
-use faultline_scenario::sources::library::aliases;
+use faultline_scenario::sources::library::{aliases, aliases_of};
 use yew::prelude::*;
 
 /// The result of a search.
@@ -27,30 +27,64 @@ pub(super) fn use_found_systems(typed: &str) -> Option<FoundSystems> {
         .then(|| FoundSystems { systems: find(typed, &listed), is_waiting: has_texts.is_none() })
 }
 
-/// A system that has the words itself comes before one whose stories or concepts have them.
+/// How a query fits a system. The best is first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Fit {
+    /// It is one of the names of the system, or of a variant that has a story.
+    Exact,
+    /// The names of the system have its words.
+    System,
+    /// Those of one of its stories have them.
+    Story,
+    Summary,
+    /// Its stories or concepts mention them.
+    Mentioned,
+}
+
+/// If the words name a story and not its system, that is found with the story.
 fn find(typed: &str, (pages, words_of_pages): &Listed) -> Vec<System> {
-    let name = Vec::from_iter(typed.split_whitespace()).join("-");
-    let alias = |id| aliases(id).into_iter().find(|alias| alias.eq_ignore_ascii_case(&name));
     let systems: Vec<_> =
-        fields(GROUPS).map(|[id, _, summary]| System { id, summary, alias: alias(id) }).collect();
-    let all: Vec<_> =
-        systems.iter().map(searchable).chain(words_of_pages.iter().cloned()).collect();
-    let ranked = Query::new(typed, &all).rank(&all);
-    let named = ranked.iter().filter_map(|index| systems.get(*index));
-    let mentioned = ranked.iter().filter_map(|index| {
-        let page = &pages[index.checked_sub(systems.len())?];
-        systems.iter().find(|system| Some(system.id) == page.system)
-    });
+        fields(GROUPS).map(|[id, _, summary]| System { id, summary, story: None }).collect();
+    // In *Find*, a story leaves a name such as "saga" to the concept.
+    let with_all_names =
+        |(page, words): (&PaletteEntry, &Searchable)| match page.system.zip(page.story) {
+            Some((system, story)) => words.clone().also_called(&aliases_of(system, Some(story))),
+            None => words.clone(),
+        };
+    let of_pages = pages.iter().zip(words_of_pages).map(with_all_names);
+    let all: Vec<_> = systems.iter().map(searchable).chain(of_pages).collect();
+    let query = Query::new(typed, &all);
+    let rate = |index: usize| {
+        let page = index.checked_sub(systems.len()).map(|index| &pages[index]);
+        let story = page.and_then(|page| page.story).filter(|_| query.names(&all[index]));
+        let system = match page {
+            Some(page) => *systems.iter().find(|system| Some(system.id) == page.system)?,
+            None => systems[index],
+        };
+        let fit = match page {
+            _ if query.is_name_of(&all[index]) => Fit::Exact,
+            None if query.names(&all[index]) => Fit::System,
+            None => Fit::Summary,
+            Some(_) if story.is_some() => Fit::Story,
+            Some(_) => Fit::Mentioned,
+        };
+        Some((fit, System { story, ..system }))
+    };
+    let mut rated = Vec::from_iter(query.rank(&all).into_iter().filter_map(rate));
+    rated.sort_by_key(|(fit, _)| *fit);
     let mut found: Vec<System> = Vec::new();
-    for system in named.chain(mentioned) {
+    for (_, system) in rated {
         if found.iter().all(|earlier| earlier.id != system.id) {
-            found.push(*system);
+            found.push(system);
         }
     }
     found
 }
 
+/// The names of its variants find it too, but they name their stories.
 fn searchable(&System { id, summary, .. }: &System) -> Searchable {
-    let (names, title) = ([id, &aliases(id).join(" ")].join(" "), protocol_title(id));
-    Searchable::new(&names, &title, words::translated(summary), "").first_for(&[id, &title])
+    let title = protocol_title(id);
+    let names = [vec![id, &title], aliases_of(id, None)].concat();
+    let all = aliases(id).join(" ");
+    Searchable::new(&all, &title, words::translated(summary), "").also_called(&names)
 }

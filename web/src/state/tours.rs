@@ -33,12 +33,6 @@ pub(crate) fn borrows(id: &str, protocol: &str) -> bool {
     })
 }
 
-/// Whether a tour retells this story of the library.
-pub(crate) fn repeats(protocol: &str, story: &str) -> bool {
-    let mut all = SUBJECTS.iter().flat_map(|subjects| subjects.repeats);
-    all.any(|name| name.split_once('/') == Some((protocol, story)))
-}
-
 /// The tour that introduces a concept.
 pub(crate) fn of_concept(concept: &str) -> Option<&'static Listing> {
     LISTINGS.get(SUBJECTS.iter().position(|subjects| subjects.concepts.contains(&concept))?)

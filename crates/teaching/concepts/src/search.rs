@@ -25,6 +25,8 @@ const FILLERS: &str = " a an and are can do does for how i in is it of on or the
 /// The same in Chinese, where they are taken out before the query is split.
 const CHINESE_FILLERS: [&str; 10] =
     ["为什么", "什么是", "是什么", "什么", "如何", "怎么", "怎样", "的", "吗", "呢"];
+/// What readers add to the name of an algorithm.
+const KINDS: [&str; 4] = ["algorithm", "protocol", "algoritmo", "protocolo"];
 /// Letters with accents, and the letters that readers type for them.
 const ACCENTED: [(&str, char); 7] = [
     ("áàâäãÁÀÂÄÃ", 'a'),
@@ -64,6 +66,7 @@ impl SearchTexts {
 #[derive(Clone, PartialEq, Debug)]
 pub struct Searchable {
     title: String,
+    other_titles: String,
     /// What it belongs to, and other words for it.
     keywords: String,
     summary: String,
@@ -79,13 +82,20 @@ impl Searchable {
     #[must_use]
     pub fn new(group: &str, title: &str, summary: &str, text: &str) -> Self {
         let [keywords, title, summary, text] = [group, title, summary, text].map(words);
-        Self { title, keywords, summary, text, is_concept: false, own_names: Vec::new() }
+        let (other_titles, own_names) = Default::default();
+        Self { title, other_titles, keywords, summary, text, is_concept: false, own_names }
     }
 
     /// Makes it the first result for a query that is one of these names.
     #[must_use]
     pub fn first_for(self, names: &[&str]) -> Self {
         Self { own_names: names.iter().map(|name| compact(name)).collect(), ..self }
+    }
+
+    /// Gives it further names, which count like its title and for which it is the first result.
+    #[must_use]
+    pub fn also_called(self, names: &[&str]) -> Self {
+        Self { other_titles: words(&names.join(" ")), ..self.first_for(names) }
     }
 
     /// A concept, with its whole text if the texts are there.
@@ -98,8 +108,8 @@ impl Searchable {
         Self { is_concept: true, ..plain }
     }
 
-    fn parts(&self) -> [&str; 4] {
-        [&self.title, &self.keywords, &self.summary, &self.text]
+    fn parts(&self) -> [&str; 5] {
+        [&self.title, &self.other_titles, &self.keywords, &self.summary, &self.text]
     }
 
     /// The words by which it is listed: its title, after its group if it has one.
@@ -109,14 +119,15 @@ impl Searchable {
 
     /// How much it is about a term of a whole question; 0 if the term is not there.
     fn weight(&self, term: &Term) -> f64 {
-        let [title, keywords, summary, text] = self.parts().map(|part| term.count(part) as f64);
-        let in_heading = (title + keywords).min(1.0) * 1.2 + summary.min(1.0);
+        let [title, other_titles, keywords, summary, text] =
+            self.parts().map(|part| term.count(part) as f64);
+        let in_heading = (title + other_titles + keywords).min(1.0) * 1.2 + summary.min(1.0);
         in_heading.min(1.6) + text / (text + 0.5 + 1.5 * self.text.len() as f64 / LONG_TEXT)
     }
 
     /// How well a term fits; 0 if it is not there.
     fn score(&self, term: &Term) -> usize {
-        let scores = [[120, 80], [70, 45], [36, 24], [10, 2]];
+        let scores = [[120, 80], [120, 80], [70, 45], [36, 24], [10, 2]];
         let mut parts = self.parts().into_iter().zip(scores);
         let best = parts.find_map(|(part, [whole, beginning])| {
             let is_there = part.contains(&term.beginning);
@@ -205,9 +216,22 @@ impl Query {
     /// has the most, and more than half. An empty query finds everything, in its order.
     #[must_use]
     pub fn rank(&self, all: &[Searchable]) -> Vec<usize> {
-        let is_named = |place: &usize| all[*place].own_names.contains(&self.whole);
+        let is_named = |place: &usize| self.is_name_of(&all[*place]);
         let others = self.rank_by_terms(all).into_iter().filter(|place| !is_named(place));
         (0..all.len()).filter(is_named).chain(others).collect()
+    }
+
+    /// Whether all of it is a name for which something comes first.
+    #[must_use]
+    pub fn is_name_of(&self, it: &Searchable) -> bool {
+        it.own_names.contains(&self.whole)
+    }
+
+    /// Whether it is such a name, or only has words from the titles.
+    #[must_use]
+    pub fn names(&self, it: &Searchable) -> bool {
+        let titles = [&*it.title, &it.other_titles].concat();
+        self.is_name_of(it) || self.count_in(&titles) == self.terms.len().max(1)
     }
 
     fn rank_by_terms(&self, all: &[Searchable]) -> Vec<usize> {
@@ -276,11 +300,13 @@ impl Query {
     }
 }
 
-/// A name without its article, its spaces and its hyphens.
+/// A name without its article, its spaces and its hyphens, and without a word such as "algorithm".
 fn compact(name: &str) -> String {
     let is_article =
         |word: &&str| ["a", "the", "el", "la", "los", "las", "un", "una"].contains(word);
-    words(name).split_whitespace().skip_while(is_article).collect()
+    // The `s` is that of "Maekawa's algorithm".
+    let is_kind = |word: &&str| *word == "s" || *word == "de" || KINDS.contains(word);
+    words(name).split_whitespace().skip_while(is_article).filter(|it| !is_kind(it)).collect()
 }
 
 /// The name in a phrase such as `n = 5`.
@@ -331,9 +357,9 @@ fn most_similar<'a>(typed: &str, all: &'a [Searchable]) -> Option<&'a str> {
     };
     let in_part = |part: usize| {
         let words = all.iter().flat_map(move |it| it.parts()[part].split(' '));
-        words.filter(move |word| part < 2 || word.bytes().next() == typed.bytes().next())
+        words.filter(move |word| part < 3 || word.bytes().next() == typed.bytes().next())
     };
-    let near = (0..4).flat_map(in_part).filter(|it| it.len().abs_diff(typed.len()) <= errors_max);
+    let near = (0..5).flat_map(in_part).filter(|it| it.len().abs_diff(typed.len()) <= errors_max);
     let rated = near.map(|word| (strsim::osa_distance(typed, word), word));
     Some(rated.filter(|it| it.0 <= errors_max).min_by_key(|it| it.0)?.1)
 }

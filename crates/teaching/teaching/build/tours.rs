@@ -23,8 +23,6 @@ struct Tour {
     concepts: Vec<String>,
     stories: [String; 3],
     #[serde(default)]
-    repeats: Vec<String>,
-    #[serde(default)]
     problems: Vec<String>,
     #[serde(default)]
     goals: Vec<String>,
@@ -54,8 +52,8 @@ pub(crate) fn write(root: &Path, out: &Path) {
         let texts = format!("title: {title:?}, subtitle: {subtitle:?}, group: {group:?}");
         format!("Listing {{ id: {id:?}, {texts} }}")
     });
-    write_table("tour_subjects.rs", |Tour { systems, concepts, repeats, .. }| {
-        let lists = [("systems", &systems[..]), ("concepts", concepts), ("repeats", repeats)];
+    write_table("tour_subjects.rs", |Tour { systems, concepts, .. }| {
+        let lists = [("systems", &systems[..]), ("concepts", concepts)];
         format!("Subjects {{ {} }}", fields(&lists))
     });
     write_table("tours.rs", |tour| format!("&each::{}", static_name(tour)));
@@ -119,7 +117,7 @@ fn check_references(tour: &Tour, root: &Path) {
     for concept in &tour.concepts {
         require(format!("crates/teaching/concepts/texts/{concept}.toml"));
     }
-    for story in tour.stories.iter().chain(&tour.repeats) {
+    for story in &tour.stories {
         require(path_of(story));
     }
 }

@@ -48,6 +48,20 @@ fn spanish_is_found_without_accents_and_chinese_without_spaces() {
 }
 
 #[test]
+fn what_a_query_names_is_first_also_with_a_part_of_the_name_or_the_word_algorithm() {
+    let text = "The algorithm of Ricart and Agrawala is an algorithm.";
+    let all = [
+        Searchable::new("Ricart", "Mutual exclusion", "", text),
+        Searchable::new("Mutex", "A delayed reply", "", "").also_called(&["ricart-agrawala"]),
+    ];
+    for typed in ["Ricart–Agrawala", "ricart", "the Ricart-Agrawala algorithm", "agrawalla"] {
+        let query = Query::new(typed, &all);
+        assert_eq!(query.rank(&all)[0], 1, "{typed}");
+        assert_eq!(all.each_ref().map(|it| query.names(it)), [false, true], "{typed}");
+    }
+}
+
+#[test]
 fn any_query_is_read() {
     for typed in ["+", "+++>", "φφφφφ", "ßing", "\0", "’s", &"é+".repeat(100_000)] {
         assert!(found(typed).len() <= 3);

@@ -47,14 +47,12 @@ impl Listing {
     }
 }
 
-/// The ids of what a tour introduces, and the stories that it retells.
+/// The ids of what a tour introduces.
 pub struct Subjects {
     /// The protocols that list it in the library.
     pub systems: Texts,
     /// The concepts whose main button opens it.
     pub concepts: Texts,
-    /// The stories that it retells, which the library folds away.
-    pub repeats: Texts,
 }
 
 /// A tour. Scripts with the same title are a chapter, and the last script is the recap.
