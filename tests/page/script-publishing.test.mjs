@@ -119,3 +119,19 @@ test("after an update of the site, the editor offers a reload that keeps the tex
   assert.equal(await text(), "paxos X Y Z\npropose foo at X");
   assert.notEqual(await programOf(page), first);
 });
+
+test("a title from Share is written into the script, and so outlasts a reload", async (t) => {
+  const { page, pageErrors, write, line, text } = await open(t);
+  await write("raft A B C\nB times out");
+  const title = async () => (await openShare(page)).getByLabel("Title (optional)");
+  await (await title()).pressSequentially("B is first");
+  await line("title B is first").waitFor();
+  await page.reload();
+  await line("title B is first").waitFor();
+  const field = await title();
+  assert.equal(await field.inputValue(), "B is first");
+  await field.clear();
+  await line("title").waitFor({ state: "detached" });
+  assert.equal(await text(), "raft A B C\nB times out");
+  assert.deepEqual(pageErrors, []);
+});

@@ -99,6 +99,7 @@ pub(super) enum Msg {
     /// Asks for the name of a node, or stops asking.
     AskName(Option<NodeId>),
     Rename(NodeId, String),
+    SetTitle(String),
     HideLacks,
     Follow,
     Intervene(Vec<Input>),
@@ -129,6 +130,7 @@ pub(super) fn takes(lab: &LabHandle, action: &UserAction) -> bool {
         UserAction::Do(Command::InterveneAll(inputs)) | UserAction::DoAll(inputs) => {
             Msg::Intervene(inputs.clone())
         }
+        UserAction::SetTitle(title) => Msg::SetTitle(title.clone()),
         UserAction::WriteView(view) => Msg::View(view),
         UserAction::TimeOut(node) => Msg::TimeOut(*node),
         UserAction::Do(Command::Undo) => Msg::Undo,
@@ -203,6 +205,7 @@ impl Component for Editor {
             Msg::AddCaption => self.add_caption(ctx),
             Msg::AskName(node) => self.renaming = node.map(|node| (node, String::new())),
             Msg::Rename(node, name) => self.rename(ctx, node, &name),
+            Msg::SetTitle(title) => self.set_title(ctx, &title),
             Msg::HideLacks => self.lacks.clear(),
             Msg::Follow => return self.follow_run(ctx),
             Msg::Intervene(inputs) => self.add_actions(ctx, &inputs),

@@ -2,10 +2,11 @@
 
 use super::editor::{Editor, Msg, Notice};
 use super::picture_actions::{line_of_input, needs_time};
+use crate::actions::user_actions::UserAction;
 use crate::base::words;
 use faultline_kernel::{NodeId, Time};
 use faultline_scenario::{Input, script};
-use faultline_script::RemarkKind;
+use faultline_script::{RemarkKind, with_title};
 use faultline_session::Session;
 use gloo::timers::callback::Timeout;
 use yew::Context;
@@ -104,6 +105,12 @@ impl Editor {
             Ok(text) => self.rewrite(ctx, &text),
             Err(reason) => self.renaming = Some((node, reason)),
         }
+    }
+
+    /// Writes the title that the author has typed in *Share*.
+    pub(super) fn set_title(&mut self, ctx: &Context<Self>, title: &str) {
+        self.rewrite(ctx, &with_title(self.draft.text(), title));
+        ctx.props().send.emit(UserAction::Redraw);
     }
 
     /// The nodes that are not where the text has put them, with their places.

@@ -43,6 +43,7 @@ pub use reading::substance::{Asked, Substance, substance};
 pub use reading::variation::Variation;
 pub use spelling::{Speller, latency_text, percent_text};
 pub use story_writing::node_edits::{name_node, place_node};
+pub use story_writing::title_edit::with_title;
 pub use story_writing::{Lack, WrittenStory, write_story};
 pub use timed_lines::{lines_at, timed_from};
 pub use view_line::{LineEdit, view_line};

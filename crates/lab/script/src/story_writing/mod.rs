@@ -7,6 +7,7 @@ pub(crate) mod node_edits;
 mod pointers;
 mod questions;
 mod tasks;
+pub(crate) mod title_edit;
 
 use crate::base::lab::Lab;
 use crate::reading::cast::Cast;
