@@ -194,6 +194,7 @@ slowTest("quorums that need not overlap are accepted, with a caution", async (t)
   const { user, page } = await open(t, { fragment: scenarioFragment("none", "leaderless") });
   const group = (await user.openTab("Setup")).locator(".settings-group", { hasText: /^Protocol/ });
   await group.locator("> summary").click();
+  await user.press("Type exact values for the sliders");
   const fields = group.getByRole("spinbutton");
   const enter = async (place, value) => {
     await fields.nth(place).fill(value);
@@ -203,8 +204,8 @@ slowTest("quorums that need not overlap are accepted, with a caution", async (t)
   };
   assert.deepEqual(await enter(0, "5"), ["5", "3", "3"]);
   assert.deepEqual(await enter(1, "2"), ["5", "2", "3"]);
-  const caution = page.locator(".playground-controls .caution");
-  await page.locator(".setting .warning").getByText(await caution.innerText()).waitFor();
+  const caution = page.locator(".setup-caution");
+  await page.locator(".change-report").getByText(await caution.innerText()).waitFor();
   assert.deepEqual(await enter(2, "7"), ["7", "2", "7"]);
   await page.getByText(/^To make this possible, .* is now 7/).waitFor();
   assert.ok(await caution.isHidden());

@@ -38,6 +38,7 @@ for (const size of [SIZES[0], ...atNight(...SIZES.slice(1))]) {
   test(`settings change the run, and there is a way back: ${size[0]} pixels`, async (t) => {
     const user = await openSettings(t, size);
     const nodes = () => user.page.locator(".picture .node").count();
+    await user.press("Type exact values for the sliders");
     const clock = await user.page.locator(".clock").textContent();
     await enter(user, "servers", 7);
     await user.page.waitForFunction(() => document.querySelectorAll(".picture .node").length === 7);
@@ -58,8 +59,52 @@ for (const size of [SIZES[0], ...atNight(...SIZES.slice(1))]) {
   });
 }
 
+/** The distance of a control from the top of the tab's content, however that is scrolled. */
+const depthOf = (control) => control.evaluate((element) => {
+  const panel = element.closest(".tab-panel");
+  const [own, outer] = [element, panel].map((part) => part.getBoundingClientRect().top);
+  return Math.round(own - outer + panel.scrollTop);
+});
+
+for (const [width, height] of SIZES.slice(0, 2)) {
+  test(`a story has the sliders, and no control moves when used: ${width} pixels`, async (t) => {
+    const user = await openSettings(t, [width, height], "Break a rule");
+    const { page } = user;
+    const sliders = await page.getByRole("slider").and(page.locator(".tab-panel *")).count();
+    assert.ok(sliders > 1);
+    const rules = page.getByRole("group", { name: "Break a rule" }).getByRole("switch");
+    for (const rule of [rules.nth(0), rules.nth(1)]) {
+      const before = await depthOf(rule);
+      await rule.click();
+      await page.locator(".setup-caution").waitFor();
+      await user.waitUntilStill();
+      assert.equal(await depthOf(rule), before);
+    }
+    assert.equal(await page.getByRole("slider").and(page.locator(".tab-panel *")).count(), sliders);
+    assert.deepEqual(user.pageErrors, []);
+  });
+}
+
+test("a story's slider keeps the moment and the focus, and warns only after it", async (t) => {
+  const fragment = `${scenarioFragment("one-is-enough", "leaderless")}&t=30000`;
+  const user = await PageUser.open(t, browser, await servePage(t), { fragment, story: true });
+  const { page } = user;
+  const slider = (await user.openTab("Setup")).getByRole("slider").first();
+  await slider.waitFor();
+  await user.waitUntilStill();
+  assert.ok(await page.locator(".setup-caution").isHidden());
+  const clock = await page.locator(".clock").textContent();
+  await slider.press("ArrowRight");
+  await page.locator(".change-report .change-caution").first().waitFor();
+  await user.waitUntilStill();
+  assert.equal(await page.locator(".clock").textContent(), clock);
+  assert.equal(await slider.and(page.locator(":focus")).count(), 1);
+  assert.deepEqual(user.pageErrors, []);
+});
+
 test("a decimal comma in a number field does not change the number", async (t) => {
   const user = await openSettings(t, SIZES[0]);
+  await user.press("Type exact values for the sliders");
   const timeout = field(user, "shortest election timeout");
   await timeout.selectText();
   await timeout.pressSequentially("2,5");
@@ -174,8 +219,8 @@ test("a changed setting says what it does to interventions", async (t) => {
   await user.actOnNode("n5", "Crash");
   const settings = await user.openTab("Setup");
   await unfold(user, "What happens, and when");
-  await unfold(user, "Protocol");
   await settings.getByRole("spinbutton", { name: /^n5 crashes/ }).waitFor();
+  await settings.getByRole("searchbox").fill("servers");
   await enter(user, "servers", 3);
   await user.page.getByText(/actions? no longer appl.* left out/).waitFor();
   assert.deepEqual(user.pageErrors, []);

@@ -168,7 +168,7 @@ slowTest("a swarm has the sliders of the graph in their places, Tell, and rounds
   await search.fill("never lose interest");
   await page.getByRole("switch", { name: "never lose interest" }).click();
   await search.clear();
-  await page.locator(".playground-controls .caution").waitFor();
+  await page.locator(".setup-caution").waitFor();
   assert.deepEqual(await page.locator("[data-control=nodes] input").boundingBox(), before[0]);
   assert.deepEqual(user.pageErrors, []);
 });

@@ -67,6 +67,8 @@ const pauseAfter = (page, cycle) => page.waitForFunction((cycle) => {
 test("a swarm runs with other settings", async (t) => {
   const { page, pageErrors } = await open(t, "ten-thousand");
   const settings = await openTab(page, "Setup");
+  await settings.getByRole("slider", { name: "Nodes" }).waitFor();
+  await settings.getByText("Exact values").click();
   const sites = settings.getByRole("spinbutton", { name: "nodes", exact: true });
   await sites.fill("2000000");
   await page.keyboard.press("Tab");

@@ -1,6 +1,6 @@
 //! The tabs below the guide: which are offered, and what the reader has opened of them.
 
-use super::{Chrome, Guide, Options, RunFacts, RunKind, Side, SizeClass};
+use super::{Chrome, Guide, Options, RunFacts, RunKind, Side, SizeClass, offers_playground};
 use crate::actions::user_actions::Tab;
 
 /// The tabs of a page.
@@ -14,7 +14,9 @@ pub(crate) struct Tabs {
     pub(crate) can_close: bool,
     /// Whether *Events* can list more than the journal.
     pub(crate) has_all_events: bool,
-    /// Whether *Setup* has more than the sliders.
+    /// Whether *Setup* begins with the sliders of the playground, also in a story.
+    pub(crate) has_sliders: bool,
+    /// Whether it has more than those.
     pub(crate) has_all_settings: bool,
 }
 
@@ -66,6 +68,7 @@ impl Tabs {
             first,
             can_close: !is_wide || tells_story,
             has_all_events,
+            has_sliders: offers_playground(run.kind, options.address),
             has_all_settings,
         }
     }

@@ -9,12 +9,11 @@ use crate::state::lab_handle::LabHandle;
 use faultline_explain::data_centres;
 use yew::prelude::*;
 
-/// Nothing if there is no choice, or if a task counts the reader's moves.
+/// Nothing if there is no choice. A task disables it, and it keeps its place meanwhile.
 pub(crate) fn view(lab: &LabHandle, send: &Callback<UserAction>) -> Html {
     let presets = lab.read(data_centres::presets);
-    let has_task = lab.read(|run| run.story().sets_task() || run.story().task().is_some());
     let has_network = matches!(lab.kind(), RunKind::Library | RunKind::Program);
-    if presets.len() < 2 || has_task || !has_network {
+    if presets.len() < 2 || !has_network {
         return Html::default();
     }
     add_styles_and_texts();
@@ -38,6 +37,11 @@ pub(crate) fn view(lab: &LabHandle, send: &Callback<UserAction>) -> Html {
     }
 }
 
+/// Whether a task counts the reader's moves, so that nothing in *Setup* may intervene.
+pub(crate) fn has_task(lab: &LabHandle) -> bool {
+    lab.read(|run| run.story().sets_task() || run.story().task().is_some())
+}
+
 fn preset_button(
     lab: &LabHandle,
     send: &Callback<UserAction>,
@@ -48,6 +52,7 @@ fn preset_button(
         [_] => words::plain("page-settings-centres-one"),
         _ => Vec::from_iter(sizes.iter().map(usize::to_string)).join(" + "),
     };
+    let disabled = has_task(lab);
     let (lab, count, value) = (lab.clone(), sizes.len(), label.clone());
     let onclick = send.reform(move |_: MouseEvent| {
         if is_chosen {
@@ -57,20 +62,22 @@ fn preset_button(
         lab.read(|run| from_now_on(run, shown, None, data_centres::spread(run, count)))
     });
     html! {
-        <button type="button" aria-pressed={is_chosen.to_string()} {onclick}>{ label }</button>
+        <button type="button" aria-pressed={is_chosen.to_string()} {disabled} {onclick}>
+            { label }
+        </button>
     }
 }
 
 /// Opens the card of the last node, which moves it to any data centre.
 fn custom_button(lab: &LabHandle, send: &Callback<UserAction>, is_chosen: bool) -> Html {
-    let (lab, send) = (lab.clone(), send.clone());
+    let (disabled, lab, send) = (has_task(lab), lab.clone(), send.clone());
     let onclick = move |_: MouseEvent| {
         let node = lab.read(data_centres::present_nodes).pop();
         send.emit(UserAction::PullUp(false));
         send.emit(UserAction::Select(node.map(Selection::Node)));
     };
     html! {
-        <button type="button" aria-pressed={is_chosen.to_string()} {onclick}>
+        <button type="button" aria-pressed={is_chosen.to_string()} {disabled} {onclick}>
             { words::plain("page-settings-centres-own") }
         </button>
     }

@@ -73,9 +73,6 @@ struct Settings {
     /// Only the settings that have all of these words are listed.
     filter: String,
     filter_field: NodeRef,
-    /// Whether the reader has changed a value before there were sliders, as in a story. The change
-    /// brings them, and must not take away the field that is being used.
-    keeps_fields: bool,
     /// The setting whose value was refused (none for the removal of a part), and why.
     refused: Option<(Option<Setting>, String)>,
 }
@@ -97,7 +94,7 @@ impl Component for Settings {
 
     fn create(ctx: &Context<Self>) -> Self {
         let filter = ctx.props().wanted.clone().unwrap_or_default();
-        Self { filter, filter_field: NodeRef::default(), keeps_fields: false, refused: None }
+        Self { filter, filter_field: NodeRef::default(), refused: None }
     }
 
     fn changed(&mut self, ctx: &Context<Self>, old: &SettingsProps) -> bool {
@@ -189,7 +186,7 @@ impl Settings {
     /// The playground's controls, whose settings the groups leave out. A search hides the controls,
     /// and finds every setting.
     fn controls_in_sight(&self, props: &SettingsProps) -> Vec<ControlRow> {
-        if props.has_sliders && !self.keeps_fields && !self.is_filtered() {
+        if props.has_sliders && !self.is_filtered() {
             props.lab.read(playground::controls_of)
         } else {
             Vec::new()
@@ -206,7 +203,6 @@ impl Settings {
         match changed {
             Ok(action) => {
                 self.refused = None;
-                self.keeps_fields |= !ctx.props().has_sliders;
                 ctx.props().send.emit(action);
             }
             Err(reason) => self.refused = Some((setting, reason.to_string())),
@@ -295,25 +291,14 @@ impl Settings {
             _ => Html::default(),
         };
         let choice = ctx.props().lab.read(|session| setting_choice(session, row.setting));
-        let consequences = view_caution(ctx.props(), &row);
         let row = ctx.props().lab.read(|session| with_real_value(session, row));
         let title = ctx.props().lab.read(|session| playground::setting_title(session, &row));
         html! {
             <SettingField {key} {row} {title} {choice} {refused} {change}>
-                { remove }{ consequences }
+                { remove }
             </SettingField>
         }
     }
-}
-
-/// Below the knob that was changed last: what may now go wrong. A rule's switch says so itself.
-fn view_caution(props: &SettingsProps, row: &SettingRow) -> Html {
-    let changed = props.lab.setting_change().and_then(|change| Some(change.setting?.0));
-    let is_knob = matches!(row.setting, Setting::Knob(_)) && row.breaks.is_none();
-    let is_due = is_knob && changed == Some(row.setting);
-    let caution = is_due.then(|| props.lab.read(playground::caution_of)).flatten();
-    let caution = caution.map(|text| html! { <p class="warning">{ text }</p> });
-    html! { <div aria-live="polite">{ caution }</div> }
 }
 
 /// The button below a broken rule, which leads to the search in *Ask*.

@@ -1,4 +1,4 @@
-//! The sliders, switches and choices of a playground, and what their values give up.
+//! The sliders, switches and choices of a playground.
 
 use super::following::{self, Setup};
 use super::last_change;
@@ -11,10 +11,11 @@ use crate::browser::mount_page;
 use crate::opening::banners::not_loaded;
 use crate::opening::link_writing::link_writer;
 use crate::panel::change::making;
+use crate::panel::data_centres;
 use crate::panel::setting_field::{self, SettingFieldProps};
 use crate::panel::side_effects;
 use crate::state::lab_handle::LabHandle;
-use faultline_explain::playground::{self, ControlChange, ControlRow};
+use faultline_explain::playground::{self, ControlChange, ControlEffect, ControlRow};
 use faultline_explain::settings::SettingUnit;
 use faultline_scenario::Scenario;
 use gloo::timers::callback::Timeout;
@@ -35,6 +36,9 @@ const REFUSAL_MS: u32 = 8_000;
 pub(crate) struct Props {
     pub(crate) lab: LabHandle,
     pub(crate) setup: Rc<Setup>,
+    /// Whether a replay stays at the moment that is shown, and does not go back to the last action.
+    #[prop_or_default]
+    pub(crate) keeps_time: bool,
     pub(crate) send: Callback<UserAction>,
 }
 
@@ -134,7 +138,7 @@ impl Component for Controls {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let Setup { epoch, controls, caution } = &*ctx.props().setup;
+        let Setup { epoch, controls, .. } = &*ctx.props().setup;
         let refusal = self.refusal.as_ref().filter(|refusal| refusal.epoch == *epoch);
         let note = refusal.map(|refusal| refusal.text.clone());
         let note = note.or_else(|| self.waiting.as_ref()?.reason.clone());
@@ -142,7 +146,6 @@ impl Component for Controls {
             <div class="playground-controls">
                 <div>{ for controls.iter().map(|control| self.view_control(ctx, control)) }</div>
                 <div aria-live="polite">
-                    <p class="caution" hidden={caution.is_none()}>{ caution.clone() }</p>
                     <p class="control-note" hidden={note.is_none()}>{ note.clone() }</p>
                 </div>
             </div>
@@ -164,7 +167,14 @@ impl Controls {
     }
 
     fn change(&mut self, ctx: &Context<Self>, control: &ControlRow, value: u64) {
-        let Props { lab, setup, send } = ctx.props();
+        let Props { lab, setup, keeps_time, send } = ctx.props();
+        // A task would count an intervention as a move, so the run is replayed as for a field.
+        if control.effect(value) == ControlEffect::FromNowOn && data_centres::has_task(lab) {
+            return match making::replay_with(lab, &control.row, value, true) {
+                Ok(action) => send.emit(action),
+                Err(reason) => self.tell(ctx, setup.epoch, reason.to_string()),
+            };
+        }
         let (row, step) = (&control.row, control.step_towards(value));
         let change =
             lab.read(|session| playground::control_change(session, control, step.unwrap_or(value)));
@@ -187,7 +197,10 @@ impl Controls {
             Ok(ControlChange::Scenario(scenario)) if scenario.is_swarm() => {
                 spawn_local(open_swarm(control.id, *scenario, send.clone()));
             }
-            Ok(ControlChange::Scenario(scenario)) => {
+            Ok(ControlChange::Scenario(mut scenario)) => {
+                if *keeps_time {
+                    scenario.open_us = Some(lab.read(|run| run.timeline().moment()).time);
+                }
                 send.emit(lab.read(|run| making::replay(run, row, value, *scenario)));
             }
             Err(_) if step.is_some() => {}

@@ -7,8 +7,8 @@ use crate::browser::page_url;
 use crate::state::lab_handle::{LabHandle, ViewVersion};
 use faultline_explain::playground::gist::Gist;
 use faultline_explain::playground::{
-    ControlRow, Follower, Narration, began_in_playground, explain_change, keeping_settings,
-    without_advice,
+    ControlRow, Follower, Narration, began_in_playground, controls_of, explain_change,
+    keeping_settings, without_advice,
 };
 use faultline_explain::settings;
 use faultline_kernel::playground::Tone;
@@ -68,6 +68,12 @@ fn read<R>(lab: &LabHandle, read: impl FnOnce(&Followed) -> R) -> R {
 /// What [`follow`] has read last.
 pub(crate) fn shown(lab: &LabHandle) -> Option<(Rc<Narration>, Rc<Setup>)> {
     read(lab, |followed| followed.narration.clone().zip(followed.setup.clone()))
+}
+
+/// The controls of a run that is not followed. A caution could give the story's answer away.
+pub(super) fn setup_in_story(lab: &LabHandle) -> Rc<Setup> {
+    let (epoch, controls) = (lab.view_version().epoch, lab.read(controls_of));
+    Rc::new(Setup { epoch, controls, caution: None })
 }
 
 /// The gist of someone else's run, until the reader does anything.

@@ -63,8 +63,9 @@ pub(crate) struct PlaygroundChunk {
     /// What the guide says.
     pub(crate) guide: fn(&Props<'_>) -> Html,
     pub(crate) journal: fn(&LabHandle, Permissions, &Callback<UserAction>) -> Html,
-    /// The sliders, the data centres, and the ways to start again.
-    pub(crate) setup: fn(&Props<'_>) -> Html,
+    /// What *Setup* has above its groups, which is the same in a story, and what it has below them.
+    /// All that a change of settings can bring is below, so that no control moves.
+    pub(crate) setup: fn(&Props<'_>, Option<Extent>) -> [Html; 2],
     /// The protocol's buttons, for the toolbar of the stage.
     pub(crate) buttons: fn(&LabHandle, &Callback<UserAction>) -> Html,
     /// Those of them that can be aimed at a node, for its menu.

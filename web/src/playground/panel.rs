@@ -5,7 +5,7 @@ use super::explanation::ExplanationCard;
 use super::goals::Goals;
 use super::journal::Journal;
 use super::remedy::RemedyButton;
-use super::{Props, following, gist, origin, other_actions};
+use super::{Extent, Props, following, gist, origin, other_actions};
 use crate::actions::course_place;
 use crate::actions::keyboard_shortcuts::close_drop_down_around;
 use crate::actions::user_actions::UserAction;
@@ -70,18 +70,23 @@ pub(super) fn view_whole_journal(
 }
 
 /// See [`super::PlaygroundChunk::setup`].
-pub(super) fn view_setup(props: &Props<'_>) -> Html {
+pub(super) fn view_setup(props: &Props<'_>, extent: Option<Extent>) -> [Html; 2] {
     let Props { lab, send, .. } = *props;
-    html! { <>
-        if let Some((_, setup)) = following::shown(lab) {
-            <Controls lab={lab.clone()} {setup} send={send.clone()} />
-        }
+    let followed = following::shown(lab).filter(|_| extent.is_some());
+    let setup = followed.map_or_else(|| following::setup_in_story(lab), |(_, setup)| setup);
+    let (caution, is_whole) = (setup.caution.clone(), extent == Some(Extent::Whole));
+    let first = html! { <>
+        <Controls lab={lab.clone()} {setup} keeps_time={lab.has_story()} send={send.clone()} />
         { data_centres::view(lab, send) }
-        if !lab.has_story() {
+        if is_whole && !lab.has_story() {
             { view_start_again(props) }
         }
-        { view_origin(props) }
-    </> }
+    </> };
+    let last = html! { <>
+        <p class="setup-caution" hidden={caution.is_none()}>{ caution.clone() }</p>
+        { view_origin(props).filter(|_| is_whole) }
+    </> };
+    [first, last]
 }
 
 /// The whole journal, or for the guide that of a what-if, which begins with this event.

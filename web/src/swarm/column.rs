@@ -34,10 +34,7 @@ impl SwarmRun {
 
     /// The sliders, and the ways to start again.
     pub(super) fn view_sliders(&self, props: &Props<'_>) -> Html {
-        let (protocol, title, send) = (self.swarm.protocol(), self.swarm.title(), props.send);
-        let is_carried = props.carried_from.is_some()
-            && !has_senders_title(&self.swarm.scenario())
-            && words::translated(title) != words::plain("page-playground");
+        let (protocol, send) = (self.swarm.protocol(), props.send);
         let start_again = self.callback(send, |run, _: MouseEvent| run.start_again());
         let reset = send.reform(move |_: MouseEvent| open_playground(protocol));
         html! { <>
@@ -53,8 +50,16 @@ impl SwarmRun {
                     { words::plain("page-playground-reset") }
                 </button>
             </span>
-            { is_carried.then(|| origin::view(protocol, title, send)) }
         </> }
+    }
+
+    /// The story from which the reader has taken the swarm along, if any.
+    pub(super) fn view_origin(&self, props: &Props<'_>) -> Option<Html> {
+        let title = self.swarm.title();
+        let is_carried = props.carried_from.is_some()
+            && !has_senders_title(&self.swarm.scenario())
+            && words::translated(title) != words::plain("page-playground");
+        is_carried.then(|| origin::view(self.swarm.protocol(), title, props.send))
     }
 
     pub(super) fn view_control(&self, control: &ControlRow, send: &Callback<UserAction>) -> Html {

@@ -3,6 +3,7 @@
 use super::origin::Origin;
 use super::{Msg, Workspace};
 use crate::actions::allowed::Offer;
+use crate::actions::user_actions::Tab;
 use crate::base::words;
 use crate::chrome::{Chrome, Guide, Mode, offers_playground};
 use crate::panel::change;
@@ -35,7 +36,9 @@ impl Workspace {
         };
         self.view_version = lab.view_version();
         let extent = self.needed_extent(&lab);
-        let is_wanted = extent.is_some() || self.is_free_example();
+        let is_wanted = extent.is_some()
+            || self.is_free_example()
+            || self.has_sliders() && self.tab() == Some(Tab::Setup);
         let own_run = &mut self.visits.shown.own_run;
         own_run.extent = extent.filter(|_| !own_run.has_failed);
         own_run.is_shown_whole = own_run.extent == Some(Extent::Whole)
@@ -72,6 +75,11 @@ impl Workspace {
     fn is_free_example(&self) -> bool {
         let facts = self.visit().facts();
         facts.is_example && offers_playground(facts.kind, &self.options)
+    }
+
+    /// Whether *Setup* begins with the playground's controls.
+    pub(super) fn has_sliders(&self) -> bool {
+        self.chrome().tabs.has_sliders && !self.visit().own_run.has_failed
     }
 
     /// The playground, if it is shown.

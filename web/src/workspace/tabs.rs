@@ -8,6 +8,7 @@ use crate::actions::user_actions::{Tab, UserAction};
 use crate::chrome::{Chrome, Guide, TabChoice};
 use crate::panel::settings::{SettingsProps, settings};
 use crate::panel::{self, run_data::run_data};
+use crate::playground;
 use crate::stage::handling::stage_handling;
 use crate::state::lab_handle::LabHandle;
 use crate::widgets::tabs::TabsView;
@@ -115,9 +116,14 @@ impl Workspace {
     }
 
     fn view_setup(&self, lab: &LabHandle, chrome: Chrome) -> Option<Html> {
-        let playground = self.playground().filter(|_| chrome.guide == Guide::Playground);
-        let sliders =
-            playground.map(|(chunk, _)| (chunk.setup)(&self.playground_props(lab, chrome)));
+        // The tab waits for its sliders, which would push its other controls down.
+        let sliders = match self.has_sliders() {
+            true => Some((playground::loaded(lab)?.setup)(
+                &self.playground_props(lab, chrome),
+                self.playground().map(|(_, extent)| extent),
+            )),
+            false => None,
+        };
         let all = match chrome.tabs.has_all_settings {
             true => Some((settings::loaded()?.view)(SettingsProps {
                 lab: lab.clone(),
@@ -131,7 +137,10 @@ impl Workspace {
             })),
             false => None,
         };
-        let first = sliders.or_else(|| Some((settings::loaded()?.centres)(lab, &self.send)));
-        Some(html! { <>{ first }{ all }</> })
+        let [first, last] = match sliders {
+            Some(parts) => parts,
+            None => [(settings::loaded()?.centres)(lab, &self.send), Html::default()],
+        };
+        Some(html! { <>{ first }{ all }{ last }</> })
     }
 }

@@ -9,6 +9,8 @@ use crate::state::lab_handle::LabHandle;
 use faultline_analysis::before_and_after::{
     BeforeAndAfter, Differences, shown_run, telling_end, without_inputs,
 };
+use faultline_explain::playground::caution_of;
+use faultline_explain::settings::Setting;
 use faultline_scenario::Error;
 use gloo::timers::callback::Timeout;
 use std::rc::Rc;
@@ -73,7 +75,10 @@ impl Component for MeasuredChange {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let Props { change, send, .. } = ctx.props();
+        let Props { lab, change, send } = ctx.props();
+        let is_knob = matches!(change.setting, Some((Setting::Knob(_), _)));
+        let mut side_effects = change.side_effects.clone();
+        side_effects.extend(is_knob.then(|| lab.read(caution_of)).flatten());
         let compare = match change.setting {
             Some((setting, before)) if ctx.props().may_look_ahead() => {
                 UserAction::compare_values(setting, Some(before))
@@ -82,7 +87,7 @@ impl Component for MeasuredChange {
         };
         let report = Report {
             headline: &change.headline,
-            side_effects: &change.side_effects,
+            side_effects: &side_effects,
             is_measured: ctx.props().is_measured(),
             result: self.result.as_ref(),
             is_forecast: matches!(change.effect, Effect::FromNowOn(_)),
