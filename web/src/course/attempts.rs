@@ -1,9 +1,8 @@
-//! The student's tries at problems that allow several. They last as long as the tab, or in
-//! a frame until that is reloaded.
+//! The student's tries at problems that allow several. They last as long as the tab or the frame.
 //!
 //! A problem is identified by the name of its form.
 
-use crate::browser::browser_storage::unshared_tab_storage;
+use super::reload_storage;
 use faultline_scenario::read_json;
 use faultline_teaching::problem::{Answer, Problem};
 use serde::{Deserialize, Serialize};
@@ -45,7 +44,7 @@ pub(super) fn note(form: &str, problem: &Problem, answer: Option<Answer>) {
     });
     let json = ATTEMPTS.with_borrow(serde_json::to_string).expect("attempts can be written");
     // If this fails, they last until the page is reloaded.
-    let _ = unshared_tab_storage().map(|storage| storage.set_item(KEY, &json));
+    reload_storage::write(KEY, &json);
 }
 
 /// Of the forms whose names have this prefix: how many were right at once, and how many were tried.
@@ -57,5 +56,5 @@ pub(super) fn count(prefix: &str) -> (usize, usize) {
 }
 
 fn stored() -> Option<Vec<Attempt>> {
-    read_json(&unshared_tab_storage()?.get_item(KEY).ok()??).ok()
+    read_json(&reload_storage::read(KEY)?).ok()
 }

@@ -1,19 +1,24 @@
 //! Takes the reader's answers and their attempt at a task across a reload, which is also how the
-//! language changes. It is in the chunk `results`.
+//! language changes. It is in the chunk `results`, and in that of swarms.
 
-use super::BOOKMARK_KEY;
+use super::{BOOKMARK_KEY, reload_storage};
 use crate::actions::course_place;
 use crate::actions::tour_place::TourPlace;
-use crate::browser::browser_storage::unshared_tab_storage;
 use crate::state::lab_handle::LabHandle;
 use crate::state::shown_run;
+use faultline_analysis::swarm::SwarmSession;
 use faultline_scenario::read_json;
 use faultline_session::{Bookmark, Session};
 use gloo::events::EventListener;
 use gloo::utils::window;
-use js_sys::Reflect;
 use serde::{Deserialize, Serialize};
+use std::cell::RefCell;
 use std::sync::Once;
+
+thread_local! {
+    /// The bookmark of the swarm that was drawn last.
+    static OF_SWARM: RefCell<Option<Bookmark>> = const { RefCell::new(None) };
+}
 
 /// Where a story is read. An answer must get neither into homework nor out of it.
 #[derive(PartialEq, Serialize, Deserialize)]
@@ -34,29 +39,40 @@ impl Setting {
 /// From now on the bookmark of the run that is shown is stored when the page is left.
 pub(super) fn keep_when_left() {
     static LISTENING: Once = Once::new();
-    LISTENING.call_once(|| EventListener::new(&window(), "pagehide", |_| _ = keep()).forget());
+    LISTENING.call_once(|| {
+        reload_storage::prepare();
+        EventListener::new(&window(), "pagehide", |_| _ = keep()).forget();
+    });
+}
+
+/// Notes the bookmark of the swarm that is shown, which lends its session to no one.
+pub(super) fn note_swarm(swarm: &SwarmSession) {
+    OF_SWARM.set(swarm.bookmark());
+    keep_when_left();
 }
 
 fn keep() -> Option<()> {
-    let storage = unshared_tab_storage()?;
     // A page that the browser has kept alive may have been left before.
-    storage.remove_item(BOOKMARK_KEY).ok()?;
-    let bookmark = shown_run::lab()?.read(Session::bookmark)?;
-    let json = serde_json::to_string(&(Setting::at(shown_run::tour()), bookmark)).ok()?;
-    storage.set_item(BOOKMARK_KEY, &json).ok()
+    reload_storage::take(BOOKMARK_KEY);
+    let bookmark = match shown_run::lab() {
+        Some(lab) => lab.read(Session::bookmark),
+        None => OF_SWARM.with_borrow(Clone::clone),
+    };
+    let json = serde_json::to_string(&(Setting::at(shown_run::tour()), bookmark?)).ok()?;
+    reload_storage::write(BOOKMARK_KEY, &json)
 }
 
-/// Lets the run go on from a stored bookmark, if the page was reloaded at the same place.
-pub(super) fn resume(json: &str, lab: &LabHandle, tour: Option<TourPlace>) {
-    if is_reload() == Some(true)
-        && let Ok((setting, bookmark)) = read_json::<(Setting, Bookmark)>(json)
-        && setting == Setting::at(tour)
-    {
+/// Lets the run go on from the stored bookmark.
+pub(super) fn resume(lab: &LabHandle, tour: Option<TourPlace>) {
+    if let Some(bookmark) = take(tour) {
         lab.resume_reading(&bookmark);
     }
 }
 
-fn is_reload() -> Option<bool> {
-    let navigation = Reflect::get(window().performance()?.as_ref(), &"navigation".into()).ok()?;
-    Some(Reflect::get(&navigation, &"type".into()).ok()? == 1)
+/// The stored bookmark, if the page was reloaded at the same place. It is used only once, so one
+/// that crashes the page cannot lock the reader out.
+pub(super) fn take(tour: Option<TourPlace>) -> Option<Bookmark> {
+    let json = reload_storage::take(BOOKMARK_KEY)?;
+    let (setting, bookmark) = read_json::<(Setting, Bookmark)>(&json).ok()?;
+    (reload_storage::is_reload() && setting == Setting::at(tour)).then_some(bookmark)
 }

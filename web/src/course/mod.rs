@@ -24,6 +24,7 @@ mod parts;
 mod practice;
 mod problem_page;
 mod progress_file;
+mod reload_storage;
 mod screen;
 mod shelf;
 mod story_results;
@@ -39,7 +40,7 @@ use crate::actions::course_place::CoursePlace;
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::tour_place::TourPlace;
 use crate::actions::user_actions::UserAction;
-use crate::browser::browser_storage::unshared_tab_storage;
+use crate::browser::browser_storage::tab_storage;
 use crate::browser::chunk::chunk;
 use crate::browser::clock;
 use crate::concepts::{self, HtmlAroundRun, PlaceProps};
@@ -84,7 +85,7 @@ pub(crate) struct ResultsChunk {
     note: fn(),
     /// Notes what the reader has done before the chunk was there.
     catch_up: fn() -> Pin<Box<dyn Future<Output = ()>>>,
-    resume: fn(&str, &LabHandle, Option<TourPlace>),
+    resume: fn(&LabHandle, Option<TourPlace>),
 }
 
 static RESULTS: ResultsChunk = ResultsChunk {
@@ -127,14 +128,19 @@ pub(crate) fn notices(send: &Callback<UserAction>) -> Html {
 /// After a reload, gives the first run its reader's answers and their attempt at a task back. Call
 /// it once its place in a course is entered and it has been started, and before it is drawn.
 pub(crate) async fn resume_reading(lab: &LabHandle, tour: Option<TourPlace>) {
-    let Some(storage) = unshared_tab_storage() else { return };
-    let Ok(Some(json)) = storage.get_item(BOOKMARK_KEY) else { return };
-    // It is used only once, so one that crashes the page cannot lock the reader out.
-    if storage.remove_item(BOOKMARK_KEY).is_ok()
+    let is_stored = |key| tab_storage().is_some_and(|it| !it.keys_after(key).is_empty());
+    if (is_stored(BOOKMARK_KEY) || is_stored(reload_storage::FRAME_KEY))
         && load_results().await
         && let Some(chunk) = results::loaded()
     {
-        (chunk.resume)(&json, lab, tour);
+        (chunk.resume)(lab, tour);
+    }
+}
+
+/// Does for a swarm what [`resume_reading`] does for a run.
+pub(crate) fn resume_swarm(swarm: &mut SwarmSession) {
+    if let Some(bookmark) = bookmarks::take(None) {
+        swarm.resume(&bookmark);
     }
 }
 
@@ -171,6 +177,7 @@ async fn load_results() -> bool {
 /// The page of a swarm has been drawn. The memory is that of the swarm.
 pub(crate) fn swarm_was_drawn(swarm: &SwarmSession, memory: &Memory) {
     story_results::note_swarm(swarm, memory);
+    bookmarks::note_swarm(swarm);
 }
 
 /// Goes to what lies after the story in a course, or else before it; `false` if there is nothing.

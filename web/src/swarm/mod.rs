@@ -48,6 +48,8 @@ pub(crate) trait Swarm: Any {
     fn has_story(&self) -> bool;
     fn can_undo(&self) -> bool;
     fn waits_for_answer(&self) -> bool;
+    /// After a reload, gives the reader's answers back.
+    fn resume_reading(&mut self);
     /// The fragment of a link to this moment.
     fn fragment(&self) -> String;
     /// A warning if it does not go as it did when it was saved.

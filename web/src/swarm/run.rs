@@ -10,7 +10,7 @@ use crate::base::words;
 use crate::browser::clock::now_ms;
 use crate::browser::mount_page;
 use crate::browser::page_url::ViewOptions;
-use crate::chrome::{Chrome, Guide};
+use crate::chrome::Chrome;
 use crate::course;
 use crate::opening::host_page::HostPage;
 use crate::panel::search_button;
@@ -144,6 +144,10 @@ impl Swarm for SwarmRun {
         self.swarm.waits_for_answer()
     }
 
+    fn resume_reading(&mut self) {
+        course::resume_swarm(&mut self.swarm);
+    }
+
     fn fragment(&self) -> String {
         let scenario = self.swarm.scenario();
         if scenario.library_id.is_empty() {
@@ -209,14 +213,14 @@ impl Swarm for SwarmRun {
 
     fn view_tab(&self, tab: Tab, props: &Props<'_>) -> Html {
         let (tabs, send) = (props.chrome.tabs, props.send);
-        let is_playground = props.chrome.guide == Guide::Playground;
         match tab {
             Tab::Events => html! { <>
                 { tabs.has_all_events.then(|| self.view_counts()) }{ self.view_journal(send) }
             </> },
             Tab::Setup => html! { <>
-                { is_playground.then(|| self.view_sliders(props)) }
-                { tabs.has_all_settings.then(|| self.view_settings(is_playground, send)) }
+                { tabs.has_sliders.then(|| self.view_sliders(props)) }
+                { tabs.has_all_settings.then(|| self.view_settings(tabs.has_sliders, send)) }
+                { self.view_origin(props) }
             </> },
             Tab::Guarantees => html! { <>
                 <p class="secondary-text">{ words::plain("page-swarm-counts-only") }</p>

@@ -3,6 +3,7 @@
 use super::arrival::Opener;
 use super::first_paint;
 use super::origin::Origin;
+use super::run::Run;
 use super::visit::Visit;
 use super::visits::origin_of_address;
 use crate::actions::course_place;
@@ -72,8 +73,10 @@ pub(crate) async fn open_initial_scenario() {
     let banner = &mut visit.attention.banner;
     *banner = join_sentences([banner.take(), invalid_options_text(&options)]);
     course_place::enter(visit.course.as_ref());
-    if let Some(lab) = visit.run.lab().filter(|_| !keeps_address) {
-        course::resume_reading(lab, visit.mode.tour()).await;
+    match &visit.run {
+        _ if keeps_address => {}
+        Run::Events(lab) => course::resume_reading(lab, visit.mode.tour()).await,
+        Run::Swarm(swarm) => swarm.borrow_mut().resume_reading(),
     }
     first_paint::draw(&mut visit, &options).await;
     let visit = Cell::new(Some(visit));

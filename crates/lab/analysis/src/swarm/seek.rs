@@ -47,7 +47,8 @@ impl SwarmSession {
         self.shown = Some(packed_roles);
         self.target = None;
         self.revision += 1;
-        if self.playing && stop.is_some_and(|stop| target >= stop || self.ended()) {
+        let is_at_stop = self.playing && stop.is_some_and(|stop| target >= stop || self.ended());
+        if std::mem::take(&mut self.awaits_verdicts) || is_at_stop {
             self.arrive_at_stop();
         }
         self.playing = self.playing && (!self.ended() || self.story.holds_a_step());

@@ -43,6 +43,8 @@ pub struct SwarmSession {
     pub(super) carry: f64,
     /// The story, with its steps at the times of slices.
     pub(super) story: StoryProgress,
+    /// Whether answers from a bookmark get their verdicts once the next slice is shown.
+    pub(super) awaits_verdicts: bool,
     pub(super) revision: u64,
     pub(super) undo_stack: Vec<Intervention>,
     redo_stack: Vec<Intervention>,
@@ -82,6 +84,7 @@ impl SwarmSession {
             speed: DEFAULT_SPEED,
             carry: 0.0,
             story,
+            awaits_verdicts: false,
             revision: 0,
             undo_stack: Vec::new(),
             redo_stack: Vec::new(),

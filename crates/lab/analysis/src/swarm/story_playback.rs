@@ -9,8 +9,9 @@ use faultline_session::captions::Telling;
 use faultline_session::results::achievements::Achievements;
 use faultline_session::results::story_result::StoryResult;
 use faultline_session::session::story::page_turn::Reader;
+use faultline_session::session::story::progress::StoryProgress;
 use faultline_session::session::story::results::Reading;
-use faultline_session::{Command, StoryPhase, StoryView};
+use faultline_session::{Bookmark, Command, StoryPhase, StoryView};
 use faultline_sim::swarm::SliceCounts;
 
 /// The steps of a scenario, each at the time of the first slice that shows its moment.
@@ -40,6 +41,31 @@ impl SwarmSession {
     pub fn story_result(&self) -> Option<StoryResult> {
         let story = self.opened_scenario();
         Achievements::new(&story, self.reading(), &|it| self.right_answer(it)).result(&story)
+    }
+
+    /// The reader's answers; `None` without any, or if they are about a run that was changed since.
+    #[must_use]
+    pub fn bookmark(&self) -> Option<Bookmark> {
+        let end = self.story.steps.last()?.last_moment();
+        if self.changed_at().is_some_and(|changed| changed <= end) {
+            return None;
+        }
+        let time = self.run.time_of(self.target.unwrap_or(self.cursor));
+        Bookmark::of_answers(&self.scenario, &self.story, time)
+    }
+
+    /// Goes on from a bookmark, paused, in a swarm that has just been opened. Returns `false`, and
+    /// changes nothing, if the bookmark does not fit the story.
+    pub fn resume(&mut self, bookmark: &Bookmark) -> bool {
+        let mut story = StoryProgress::new(self.story.steps.clone());
+        let time = bookmark.give_answers(&self.scenario, &mut story);
+        let Some(time) = time.filter(|_| self.has_story()) else { return false };
+        story.tell();
+        story.skip_until(time);
+        (self.story, self.awaits_verdicts) = (story, true);
+        self.seek_paused(self.run.slice_at(time));
+        self.revision += 1;
+        true
     }
 
     /// Its story, if one is told.

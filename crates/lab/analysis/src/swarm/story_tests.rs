@@ -63,3 +63,38 @@ fn a_swarm_plays_through_to_its_end_again_and_again_and_then_asks_a_reader() {
     play(&mut swarm);
     assert!(swarm.time() > asked);
 }
+
+#[test]
+fn a_bookmark_brings_an_answer_back_with_its_verdict_only_once_the_run_has_given_that() {
+    let open = || {
+        let scenario = library_scenario("rumour", "ten-thousand").expect("it exists");
+        let mut swarm = SwarmSession::open(scenario).expect("it opens");
+        swarm.tell_story();
+        swarm
+    };
+    let play = |swarm: &mut SwarmSession| {
+        while swarm.work(1_000_000) || swarm.playing() {
+            swarm.tick(250.0);
+        }
+    };
+    let resumed = |swarm: &SwarmSession| {
+        let mut again = open();
+        assert!(again.resume(&swarm.bookmark().expect("there is an answer")));
+        play(&mut again);
+        again
+    };
+    let mut swarm = open();
+    swarm.apply(Command::Play).expect("it can play");
+    play(&mut swarm);
+    assert!(swarm.waits_for_answer() && swarm.bookmark().is_none());
+    swarm.apply(Command::Answer(0)).expect("it can be answered");
+    let early = last_question(resumed(&swarm).story());
+    assert_eq!((early.chosen, early.outcome), (Some(0), None));
+    while question(swarm.story()).is_some_and(|it| it.outcome.is_none()) {
+        swarm.apply(Command::Continue).expect("it can go on");
+        play(&mut swarm);
+    }
+    let again = resumed(&swarm);
+    assert_eq!(again.telling(), swarm.telling());
+    assert_eq!(again.story_result(), swarm.story_result());
+}

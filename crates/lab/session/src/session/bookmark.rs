@@ -7,7 +7,7 @@ use crate::Command;
 use crate::session::Session;
 use crate::session::replay::{replay_command, replay_moves, untouched};
 use crate::session::story::open_task::slide;
-use crate::session::story::progress::AnswerState;
+use crate::session::story::progress::{AnswerState, StoryProgress};
 use crate::session::story::results::Solution;
 use faultline_kernel::Time;
 use faultline_picture::Moment;
@@ -67,15 +67,7 @@ impl Session {
         }
         let own = self.before_slider.as_deref().unwrap_or(self);
         let progress = own.reader.progress();
-        let at_step = |(step, first): (usize, &Option<usize>)| {
-            let (latest, right) = match progress.reply(step) {
-                AnswerState::Given { chosen, right } => (chosen, right),
-                AnswerState::Open | AnswerState::Skipped => (None, None),
-            };
-            Answers { first: *first, latest, has_verdict: right.is_some() }
-        };
-        let answers: Vec<Answers> =
-            progress.achieved.first_answers.iter().enumerate().map(at_step).collect();
+        let answers = Answers::of(progress);
         let attempt = self.attempt();
         if attempt.is_none() && answers.iter().all(|it| it.first.is_none()) {
             return None;
@@ -174,6 +166,29 @@ impl Session {
 }
 
 impl Bookmark {
+    /// That of a reader who can only answer, as in a swarm; `None` unless they have done so.
+    #[must_use]
+    pub fn of_answers(story: &Scenario, progress: &StoryProgress, time: Time) -> Option<Self> {
+        let answers = Answers::of(progress);
+        let has_answer = answers.iter().any(|it| it.first.is_some());
+        has_answer.then(|| Self { story: Outline::of(story), time, answers, attempt: None })
+    }
+
+    /// Gives its answers to a story that has just begun, and returns the time at which that goes
+    /// on. The run has yet to give their verdicts. `None`, and no change, if it does not fit.
+    pub fn give_answers(&self, story: &Scenario, progress: &mut StoryProgress) -> Option<Time> {
+        if !self.fits(story) {
+            return None;
+        }
+        for (step, &Answers { first, latest, has_verdict }) in self.answers.iter().enumerate() {
+            progress.achieved.first_answers[step] = first;
+            if latest.is_some() || has_verdict {
+                progress.set_reply(step, AnswerState::Given { chosen: latest, right: None });
+            }
+        }
+        Some(self.time)
+    }
+
     fn fits(&self, story: &Scenario) -> bool {
         let is_offered = |(answers, count): (&Answers, &usize)| {
             answers.first.max(answers.latest).is_none_or(|index| index < *count)
@@ -197,6 +212,19 @@ impl Bookmark {
             session.repeat(attempt)?;
         }
         Some(session)
+    }
+}
+
+impl Answers {
+    fn of(progress: &StoryProgress) -> Vec<Self> {
+        let at_step = |(step, first): (usize, &Option<usize>)| {
+            let (latest, right) = match progress.reply(step) {
+                AnswerState::Given { chosen, right } => (chosen, right),
+                AnswerState::Open | AnswerState::Skipped => (None, None),
+            };
+            Self { first: *first, latest, has_verdict: right.is_some() }
+        };
+        progress.achieved.first_answers.iter().enumerate().map(at_step).collect()
     }
 }
 

@@ -1,0 +1,75 @@
+// A reload keeps the reader's answers, also in a swarm and in a frame, and gives them to no other.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { button, visit } from "./course-user.mjs";
+import { openMonitoredPage, serveHost, servePage } from "./harness.mjs";
+import { browser } from "./shared-browser.mjs";
+
+const SWARM = "p=rumour&scene=ten-thousand&t=1700000";
+const STORY = "p=raft&scene=leader-cut-off&t=470000";
+const VERDICT = ".story :is(.verdict, .decided):has(b)";
+
+const told = (scope) => scope.locator(".story").innerText();
+
+/** Gives the first answer, and returns what the story says once the run has decided. */
+async function answer(scope) {
+  await scope.locator(".story .answers button").first().click();
+  const verdict = scope.locator(VERDICT);
+  await verdict.or(button(scope, "Continue")).first().waitFor();
+  while (!(await verdict.isVisible())) await button(scope, "Continue").click();
+  return verdict.innerText();
+}
+
+test("a swarm's story has the same verdict after a reload", async (t) => {
+  const { page, pageErrors } = await visit(t, browser, await servePage(t), SWARM);
+  await answer(page);
+  const before = await told(page);
+  await page.reload();
+  await page.locator(VERDICT).waitFor();
+  assert.equal(await told(page), before);
+  assert.deepEqual(pageErrors, []);
+});
+
+/** Opens a page with two frames of the same story, and answers in the second one. */
+async function answerInFrame(t) {
+  const site = await servePage(t);
+  const frame = `<iframe title="Story" width="600" height="600"
+    src="${site}?embed=1&autoplay=0#${STORY}"></iframe>`;
+  const host = await serveHost(t, `<!doctype html><title>A course</title>${frame}${frame}`);
+  const options = { reducedMotion: "reduce" };
+  const { page, pageErrors } = await openMonitoredPage(t, browser, [site, host], options);
+  await page.goto(host);
+  const [first, second] = [0, 1].map((index) => page.locator("iframe").nth(index).contentFrame());
+  return { page, pageErrors, host, first, second, verdict: await answer(second) };
+}
+
+async function assertUnanswered(frame) {
+  await frame.locator(".story .answers button:enabled").first().waitFor();
+  assert.equal(await frame.locator(VERDICT).count(), 0);
+}
+
+test("a frame keeps its verdict when it or its host is reloaded, and the next has none",
+  async (t) => {
+    const { page, pageErrors, first, second, verdict } = await answerInFrame(t);
+    const own = await (await page.locator("iframe").nth(1).elementHandle()).contentFrame();
+    const reloadOwn = async () => {
+      await own.evaluate(() => { globalThis.isOld = true; location.reload(); });
+      await own.waitForFunction(() => !globalThis.isOld);
+    };
+    for (const reload of [reloadOwn, () => page.reload()]) {
+      await reload();
+      assert.equal(await second.locator(VERDICT).innerText(), verdict);
+      await assertUnanswered(first);
+    }
+    assert.deepEqual(pageErrors, []);
+  });
+
+test("a frame in the same place of another page gets no answers, also after a reload",
+  async (t) => {
+    const { page, host, second } = await answerInFrame(t);
+    await page.goto(`${host}?another`);
+    await assertUnanswered(second);
+    await page.reload();
+    await assertUnanswered(second);
+  });
