@@ -164,5 +164,5 @@ test("tabs are named after concepts and the map, whose texts a clicker scrolls",
   await page.goto(`${site}?autoplay=0#c=raft&run`);
   await page.waitForFunction(() => document.title === "Raft · Faultline");
   await page.keyboard.press("PageDown");
-  await page.waitForFunction(() => Number(document.querySelector(".column")?.scrollTop) > 100);
+  await page.waitForFunction(() => Number(document.querySelector(".document")?.scrollTop) > 100);
 });

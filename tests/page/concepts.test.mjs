@@ -16,7 +16,7 @@ async function open(t, fragment, { query = "autoplay=0", ...options } = {}) {
   const { page, pageErrors } = await openMonitoredPage(t, browser, [site], options);
   page.setDefaultTimeout(10_000);
   await page.goto(`${site}?${query}#${fragment}`);
-  await page.locator(".place").waitFor({ state: "attached" });
+  await page.locator(".page:not(.shell, .prerendered)").waitFor();
   const user = new PageUser(page, page, pageErrors);
   return { page, pageErrors, user };
 }
@@ -59,7 +59,7 @@ test("from the first page to the map, to a concept, into its playground, and bac
   await page.goBack();
   await heading(page, /^Raft·/).waitFor();
   await page.goBack();
-  await page.locator(".with-concept .story").waitFor();
+  await page.locator(".concept-page .story").waitFor();
   assert.equal(await caption(page).count(), 0, "the example is as it was left");
   await page.goBack();
   await link(page, "See it run").waitFor();
@@ -248,12 +248,12 @@ test("still figures are readable on a phone, and a story takes their place", asy
     assert.deepEqual(await page.locator(".drawing > svg").evaluate(unreadableWords), [], id);
     // With a caption of its own the run keeps its place, and the figure stands in the text.
     const showsRun = /^caption = /m.test(text);
-    assert.equal(await page.locator(".run .stage").isVisible(), showsRun, id);
+    assert.equal(await page.locator(".stage").isVisible(), showsRun, id);
     if (!showsRun) assert.deepEqual(await user.nodes(), [], id);
   }
   await user.press("Play the story");
   await waitForStep(page, 1);
-  assert.ok((await user.nodes()).length > 1 && await page.locator(".still-figure").count() === 0);
+  assert.ok((await user.nodes()).length > 1 && await page.locator(".still-figure").isHidden());
   assert.deepEqual(pageErrors, []);
 });
 

@@ -26,10 +26,9 @@ const fits = (page) => page.evaluate(() => {
   const edges = (selector) =>
     [...document.querySelectorAll(selector)].map((it) => it.getBoundingClientRect());
   const [bar] = edges(".course-bar");
-  const [below] = edges(".with-concept, .page");
-  const parts = edges(".course-bar > *, .course-page *, .beside > .header-bar > *");
-  return parts.every(({ right }) => right <= innerWidth)
-    && (!bar || Math.abs(bar.bottom - below.top) < 1 && Math.abs(below.bottom - innerHeight) < 1);
+  const [below] = edges(".guide, .stage-area").toSorted((one, other) => one.top - other.top);
+  const parts = edges(".course-bar *, .course-page *, .header-bar > *");
+  return parts.every(({ right }) => right <= innerWidth) && (!bar || bar.bottom <= below.top);
 });
 
 slowTest("the bar, the clicker and Back lead through all kinds of item on a phone", async (t) => {

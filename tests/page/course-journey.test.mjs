@@ -69,7 +69,7 @@ async function putTogether(page) {
  */
 async function doHomework(page) {
   await link(page, "Start: Our own election").click();
-  await bar(page).getByText("Begin here.").waitFor();
+  await page.locator(".guide").getByText("Begin here.").waitFor();
   assert.equal(await page.title(), "Our own election · Week 3 <b> · Faultline");
   await answerOwnStory(page, "It will");
   await solveOwnStory(page);

@@ -158,7 +158,7 @@ export const GOAL_COURSE = { title: "Play", items: [{ goal: "raft/new-leader" }]
  */
 export async function reachGoal(scope) {
   await link(scope, /^Start: /).click();
-  await bar(scope).getByText("Your goal: ").waitFor();
+  await scope.locator(".guide").getByText("Your goal: ").waitFor();
   await button(scope, "Crash").click();
   await scope.locator(".zoom-buttons").waitFor({ state: "attached" });
   // A frame has no button for the next milestone.
@@ -166,7 +166,7 @@ export async function reachGoal(scope) {
   const leader = scope.locator('.node-button[aria-label*="leader" i]');
   for (let marks = 0; marks < 20 && !(await leader.count()); marks++) await next();
   await leader.click();
-  const reached = bar(scope).getByText("Goal reached: ");
+  const reached = scope.locator(".guide").getByText("Goal reached: ");
   for (let marks = 0; marks < 20 && !(await reached.count()); marks++) await next();
   await reached.waitFor();
 }

@@ -187,7 +187,7 @@ test("after a reload, the way back to a graded story leads into its course", asy
   const user = await beforeQuestion(t);
   await user.actOnNode("n2", "Crash");
   await link(bar(user.page), "Week 6").click();
-  await user.page.locator(".with-course").waitFor();
+  await user.page.locator(".course-page").waitFor();
   await user.page.reload();
   await openRecent(user.page);
   await user.node("n2").waitFor();

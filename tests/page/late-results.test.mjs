@@ -16,7 +16,7 @@ const follow = (page, fragment) => page.evaluate((hash) => { location.hash = has
 
 /** Goes from the map to a course of one item, and returns its standing. */
 async function standing(page, item) {
-  await page.locator(".with-map").waitFor();
+  await page.locator(".whole-map").waitFor();
   await follow(page, courseFragment({ title: "Late", items: [item] }));
   return page.locator(".course-standing").innerText();
 }
@@ -42,7 +42,7 @@ test("a chapter and its answer wait for a chunk that is late", async (t) => {
     await visit(t, browser, await servePage(t), "tour=raft&chapter=2", { prepare });
   assert.equal(await readSecondChapter(page), 1);
   await follow(page, "map");
-  await page.locator(".with-map").waitFor();
+  await page.locator(".whole-map").waitFor();
   await arrive();
   assert.match(await standing(page, { tour: "raft", chapter: 2 }), /1 of 1 done/);
   assert.equal(await page.evaluate(() => localStorage.getItem("faultline-waiting-results")), null);

@@ -28,7 +28,7 @@ const asks = (page) =>
 
 async function openMap(page) {
   await follow(page, "map");
-  await page.locator(".with-map").waitFor();
+  await page.locator(".whole-map").waitFor();
 }
 
 /** Crashes a node in each of two playgrounds, and writes both down. */
@@ -61,9 +61,9 @@ test("the browser's back button leads to the script of that entry", async (t) =>
   await page.evaluate(() => history.go(-3));
   await line("from raft/").waitFor();
   await page.evaluate(() => history.go(3));
-  await page.locator(".with-map").waitFor();
+  await page.locator(".whole-map").waitFor();
   await page.reload();
-  await page.locator(".with-map").waitFor();
+  await page.locator(".whole-map").waitFor();
   await page.goBack();
   await line("from paxos/").waitFor();
 });

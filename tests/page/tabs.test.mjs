@@ -86,8 +86,8 @@ const SCREENS = {
 /** What replaces a run, each with the selector of the screen that it leads to. */
 const DEPARTURES = [
   { to: ".first-screen", go: (user) => user.page.locator(".brand").click() },
-  { to: ".with-map", go: (user) => user.press("Map") },
-  { to: ".with-concept", go: (user) => follow(user, "c=quorum") },
+  { to: ".whole-map", go: (user) => user.press("Map") },
+  { to: ".concept-page", go: (user) => follow(user, "c=quorum") },
   { to: ".course-head", go: (user) => user.press("Practise") },
   { to: ".tour:has-text('Paxos')", go: (user) => follow(user, "tour=paxos") },
   { to: "h1:has-text('Two phases')", go: (user) => openStory(user.page, "Paxos", "Two phases") },
@@ -155,12 +155,12 @@ test("the browser's Back keeps Undo, and a reload keeps the way back", async (t)
   await openSection(user, "Playground");
   const before = await shown(user);
   await user.press("Map");
-  await user.page.locator(".with-map").waitFor();
+  await user.page.locator(".whole-map").waitFor();
   await user.press("Menu");
   await user.page.getByText("Recent runs").click();
   assert.deepEqual(await axeViolations(user.page), []);
   await user.page.goBack();
-  await user.page.locator(".with-map").waitFor({ state: "detached" });
+  await user.page.locator(".whole-map").waitFor({ state: "detached" });
   assert.deepEqual(await shown(user), before);
   assert.ok(await user.button("Undo").isEnabled());
   await startFresh(user);
@@ -204,17 +204,17 @@ test("Back restores a text's position and folds, and the step of a trace", async
   await follow(user, "c=quorum");
   const fold = page.locator("details.fold").last();
   await fold.locator("> summary").click();
-  const position = () => page.locator(".place, .place > .column")
+  const position = () => page.locator(".document")
     .evaluateAll((parts) => parts.map((part) => part.scrollTop));
   const scrolled = await position();
   assert.ok(scrolled.some((top) => top > 0), String(scrolled));
   await follow(user, "p=raft&scene=first-leader");
-  await page.locator(".with-concept").waitFor({ state: "detached" });
+  await page.locator(".concept-page").waitFor({ state: "detached" });
   await page.goBack();
   await fold.and(page.locator("[open]")).waitFor();
   assert.deepEqual(await position(), scrolled);
   await page.goBack();
-  await page.locator(".with-concept").waitFor({ state: "detached" });
+  await page.locator(".concept-page").waitFor({ state: "detached" });
   assert.deepEqual([await shown(user), user.pageErrors], [trace, []]);
 });
 

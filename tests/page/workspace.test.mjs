@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { COURSE, courseFragment } from "./course-user.mjs";
 import { ENGINES, Tab } from "./engines/tab.mjs";
 import { atNight, serveHost, servePage, slowTest } from "./harness.mjs";
 import { hiddenControls } from "./hidden-controls.mjs";
@@ -147,11 +148,36 @@ async function play(walk) {
   await walk.visitTabs();
 }
 
+async function readConcepts(walk) {
+  await walk.open("map", ".whole-map");
+  await walk.open("c=quorum&graph", ".concept-graph");
+  await walk.press(".concept-tabs > :last-child", ".still-figure");
+  await walk.press(".opening button", ".story");
+  await walk.answerQuestion();
+  await walk.open("c=name-service&run", ".stage-area");
+  await walk.pressIfShown(".unfold[aria-expanded=false]");
+  await walk.press(".tools > .tool", ".request-choice");
+  await walk.press(".tools > .tool[aria-pressed=true]");
+  await walk.visitTabs();
+}
+
+/** It has a story with a note, a concept and a tour with points. */
+async function followCourse(walk) {
+  const items = [COURSE.items[0], { concept: "raft" }, { tour: "raft", chapter: 2 }];
+  await walk.open(`${courseFragment({ ...COURSE, items })}&item=1`, ".course-note");
+  await walk.answerQuestion();
+  await walk.press(".course-bar > :last-child", ".opening");
+  await walk.press(".course-bar > :last-child", ".tour-card");
+  await walk.press(".course-title", ".course-page");
+  await walk.open("p=raft&scene=split-vote", ".course-return");
+  await walk.open("p=raft&ask=leaders", ".ask");
+  await walk.press(".course-bar > button");
+}
+
 async function visitTheRest(walk) {
   await walk.open("p=code", ".code-panel");
   await walk.open("p=raft&ask=leaders", ".ask");
   await walk.open("p=paxos&scene=playground&ask=compare", ".compare");
-  await walk.open("c=quorum&run", ".concept-text");
   await walk.open("p=echo", ".story");
   walk.place = "a recording";
   await walk.tab.evaluate((text) => {
@@ -168,7 +194,8 @@ async function walkThrough(tab) {
   const walk = Object.assign(new Walk(tab), { place: "the first screen" });
   await tab.waitFor(".node-button");
   await walk.look("at first");
-  for (const part of [takeTours, readStories, play, visitTheRest]) await part(walk);
+  const parts = [takeTours, readStories, play, readConcepts, followCourse, visitTheRest];
+  for (const part of parts) await part(walk);
   assert.deepEqual([...new Set(walk.faults)], []);
   assert.deepEqual(await tab.takeErrors(), []);
 }

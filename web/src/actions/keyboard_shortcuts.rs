@@ -118,8 +118,8 @@ fn is_for_control(event: &KeyboardEvent) -> bool {
 /// Whether a key without Ctrl is meant for the run. In the text around it, keys keep their usual
 /// meaning.
 pub(crate) fn is_for_run(event: &KeyboardEvent) -> bool {
-    let is_in_text =
-        is_within(event, "body:has(.with-map, .with-concept)") && !is_within(event, ".run, .story");
+    let is_in_text = is_within(event, "body:has(.document)")
+        && !is_within(event, ".stage-area, .tools-area, .playback-controls, .story");
     !(is_typing(event) || is_for_control(event) || event.alt_key() || is_in_text)
 }
 

@@ -46,9 +46,9 @@ impl Grid {
         }
     }
 
-    /// The slots around an example, whose text has all that is said.
+    /// The slots around an example. Its text and its controls stay, whatever the options name.
     pub(super) fn in_text(options: &ViewOptions) -> Self {
-        Self { side: Side::Absent, has_tools: options.editable, has_time: true }
+        Self { side: Side::Column, has_tools: options.editable, has_time: true }
     }
 
     /// The classes by which `workspace.css` knows it.

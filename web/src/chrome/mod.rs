@@ -115,7 +115,7 @@ pub(crate) struct Chrome {
     pub(crate) has_state: bool,
     /// What the menus are about.
     pub(crate) subject: Subject,
-    /// Whether the run is a part of a text.
+    /// Whether the guide has a text: the map, a concept or a page about courses.
     pub(crate) is_in_text: bool,
     /// Whether the run is seen: the map, the graph of a concept and questions hide it.
     pub(crate) shows_run: bool,
@@ -161,6 +161,8 @@ pub(crate) enum Guide {
     Script,
     /// One caption above one row of controls.
     Caption,
+    /// A text without a run, which has all the space below the header.
+    Document,
 }
 
 /// What the stage shows.
@@ -229,7 +231,7 @@ pub(crate) fn chrome(
         can_unfold: tells_story
             && grid.side == Side::Column
             && !(guide == Guide::Tour && run.has_task),
-        has_notices: !matches!(guide, Guide::Silent | Guide::Welcome | Guide::Script)
+        has_notices: matches!(guide, Guide::Story | Guide::Playground | Guide::Tour)
             && matches!(grid.side, Side::Column | Side::Editor)
             && (stage == Staged::Picture || size == SizeClass::Wide),
         has_sentence: guide == Guide::Story
@@ -287,7 +289,8 @@ fn guide(mode: &Mode, run: RunFacts, stage: Staged, grid: Grid) -> Guide {
         Mode::First => Guide::Welcome,
         Mode::Script(_) => Guide::Script,
         Mode::Tour(_) => Guide::Tour,
-        Mode::Place(_) => Guide::Story,
+        Mode::Place(_) if run.is_example => Guide::Story,
+        Mode::Place(_) => Guide::Document,
         _ if matches!(stage, Staged::Question | Staged::DiagramEditor) => Guide::Silent,
         Mode::Run if grid.side == Side::Caption => Guide::Caption,
         _ if run.is_in_playground => Guide::Playground,

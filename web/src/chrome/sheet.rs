@@ -33,7 +33,9 @@ impl Tabs {
             Guide::Story | Guide::Playground => true,
             // Its task allows only its own moves.
             Guide::Tour => side == Side::Column && !run.has_task,
-            Guide::Silent | Guide::Welcome | Guide::Script | Guide::Caption => false,
+            Guide::Silent | Guide::Welcome | Guide::Script | Guide::Caption | Guide::Document => {
+                false
+            }
         };
         if !has_tabs {
             return Self::default();

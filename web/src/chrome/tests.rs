@@ -218,6 +218,18 @@ fn the_grid_depends_only_on_the_host_its_options_and_an_open_editor() {
 }
 
 #[test]
+fn an_example_has_the_grid_of_a_story_and_any_other_text_is_a_document() {
+    for (query, host) in [("", Host::Page), ("edit=0", Host::Page), ("embed=1", Host::Frame)] {
+        for (mode, run) in pages().into_iter().filter(|(mode, _)| mode.place().is_some()) {
+            let chrome = with_query(&mode, run, query, host);
+            assert_eq!(chrome.grid, with_query(&Mode::Run, STORY, query, host).grid, "{query}");
+            assert_eq!(chrome.guide == Guide::Document, !run.is_example, "{mode:?}");
+            assert_eq!([chrome.has_notices, !chrome.tabs.is_empty()], [run.is_example; 2]);
+        }
+    }
+}
+
+#[test]
 fn the_option_panels_chooses_the_tabs_and_opens_the_one_that_it_names() {
     for (query, run, offered, open) in [
         ("", STORY, [true; 3], None),

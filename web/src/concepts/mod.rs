@@ -36,24 +36,26 @@ pub(crate) struct PlaceProps<'a> {
     pub(crate) place: &'a ConceptsPage,
     pub(crate) lab: &'a LabHandle,
     pub(crate) tool: Option<Tool>,
+    /// The story of the run, or what is going on in it.
+    pub(crate) said: Html,
     pub(crate) send: &'a Callback<UserAction>,
 }
 
-/// The parts of a place around the run that it shows.
+/// What a place puts into the slots of the page.
 #[derive(Default)]
-pub(crate) struct HtmlAroundRun {
-    /// The classes that arrange them.
-    pub(crate) class: &'static str,
-    pub(crate) header: Html,
-    pub(crate) above_run: Html,
-    pub(crate) over_run: Html,
-    pub(crate) below_run: Html,
+pub(crate) struct PlaceParts {
+    /// What takes the actions of its header, if it has one even in a frame.
+    pub(crate) header: Option<Callback<UserAction>>,
+    /// The content of the guide. The part of it that scrolls has the class `document`.
+    pub(crate) text: Html,
+    /// What hides the run until the reader plays it.
+    pub(crate) over_stage: Html,
 }
 
 /// The functions of the chunk.
 pub(crate) struct ConceptsChunk {
     fetch: fn(ConceptsPage, bool) -> FetchFuture,
-    view: fn(&PlaceProps<'_>) -> HtmlAroundRun,
+    view: fn(&PlaceProps<'_>) -> PlaceParts,
     chosen_request: fn(&LabHandle, NodeId) -> Option<UserAction>,
 }
 
@@ -90,7 +92,7 @@ pub(crate) async fn fetch(place: ConceptsPage, is_by_host: bool) -> Fetched {
 }
 
 /// The parts of a place whose texts are there.
-pub(crate) fn view(props: &PlaceProps<'_>) -> HtmlAroundRun {
+pub(crate) fn view(props: &PlaceProps<'_>) -> PlaceParts {
     concepts::loaded().map(|concepts| (concepts.view)(props)).unwrap_or_default()
 }
 

@@ -34,8 +34,7 @@ pub(super) fn OpensAtTop(props: &Props) -> Html {
 }
 
 pub(super) fn scroll_to_top() {
-    // Which of them scrolls depends on the width of the window.
-    for scrolled in [".place", ".place > .column", ".concept-graph"] {
+    for scrolled in [".document", ".concept-graph"] {
         if let Ok(Some(element)) = document().query_selector(scrolled) {
             element.set_scroll_top(0);
         }

@@ -40,8 +40,8 @@ pub(super) struct Props {
     /// The moment at which the run was opened.
     pub(super) moment: Time,
     pub(super) caption: String,
-    /// The still figure that stands in front of the run, if there is one.
-    pub(super) figure: Option<Html>,
+    /// Whether a still figure stands in front of the run.
+    pub(super) has_figure: bool,
     pub(super) lab: LabHandle,
     /// It has to look at the run again when this changes.
     pub(super) view_version: ViewVersion,
@@ -96,7 +96,7 @@ impl Component for Opening {
         if self.is_over {
             return Html::default();
         }
-        let Props { moment, caption, figure, lab, .. } = ctx.props();
+        let Props { moment, caption, has_figure, lab, .. } = ctx.props();
         let moments = lab.story().map(|story| story.moments).unwrap_or_default();
         let place = [
             (
@@ -106,23 +106,23 @@ impl Component for Opening {
             ("step", moments.partition_point(|at| at <= moment).into()),
             ("count", moments.len().into()),
         ];
-        let [heading, play, source] = match figure {
-            Some(_) => ["page-opening-example", "page-opening-play-example", "page-opening-story"],
-            None => ["page-opening", "page-opening-play", "page-opening-step"],
+        let [heading, play, source] = if *has_figure {
+            ["page-opening-example", "page-opening-play-example", "page-opening-story"]
+        } else {
+            ["page-opening", "page-opening-play", "page-opening-step"]
         };
         html! {
-            <>
-                { for figure.clone() }
-                <section class="opening" aria-label={words::plain(heading)}>
+            <section class="opening" aria-label={words::plain(heading)}>
+                <div class="opening-text" tabindex="0">
                     <h2>{ words::plain(heading) }</h2>
                     <p hidden={caption.is_empty()}>{ caption }</p>
-                    <button type="button" class="primary-button"
-                        onclick={ctx.link().callback(|_| PlayFromStart)}>
-                        { icon(Icon::Play) }{ words::plain(play) }
-                    </button>
                     <small hidden={moments.is_empty()}>{ words::say(source, &place) }</small>
-                </section>
-            </>
+                </div>
+                <button type="button" class="primary-button"
+                    onclick={ctx.link().callback(|_| PlayFromStart)}>
+                    { icon(Icon::Play) }{ words::plain(play) }
+                </button>
+            </section>
         }
     }
 

@@ -9,14 +9,13 @@ use super::request_choice::RequestChoice;
 use super::still_figure::{FigurePlace, view_figure};
 use super::text::{ConceptText, PtrEqPage, view_task};
 use super::whole_map::WholeMap;
-use super::{HtmlAroundRun, PlaceProps, fetch};
+use super::{PlaceParts, PlaceProps, fetch};
 use crate::actions::concepts_page::ConceptsPage;
 use crate::actions::course_place;
 use crate::actions::user_actions::{Dialog, Tool, UserAction};
 use crate::base::words;
 use crate::browser::{page_url, tab_title};
 use crate::state::tours;
-use crate::widgets::header::Header;
 use crate::widgets::icons::{Icon, icon, icon_of_path};
 use crate::widgets::shared_widgets::{open_playground, playground_button};
 use faultline_concepts::ConceptSummary;
@@ -28,7 +27,7 @@ use yew::prelude::*;
 const GRAPH_ICON: &str = "M7 2h4v4H7zM2 12h4v4H2zM12 12h4v4h-4zM9 6v3M4 12V9h10v3";
 
 /// See [`super::view`].
-pub(super) fn view(props: &PlaceProps<'_>) -> HtmlAroundRun {
+pub(super) fn view(props: &PlaceProps<'_>) -> PlaceParts {
     let opened = super::concept(props.place).and_then(|it| Some((it, fetch::page(&it.id)?)));
     let Some((concept, page)) = opened else { return view_map(props) };
     if course_place::open().is_none() {
@@ -42,19 +41,17 @@ pub(super) fn view(props: &PlaceProps<'_>) -> HtmlAroundRun {
     }
 }
 
-fn view_map(props: &PlaceProps<'_>) -> HtmlAroundRun {
+fn view_map(props: &PlaceProps<'_>) -> PlaceParts {
     let region = fetch::region(props.place);
     tab_title::set(&region.map_or_else(|| words::plain("page-map"), |it| it.title.clone()));
     let map = match region {
         Some(region) => html! { <RegionGraph key={region.id.clone()} {region} /> },
         None => html! { <WholeMap /> },
     };
-    HtmlAroundRun {
-        class: "with-map without-run",
-        header: html! { <Header send={props.send.clone()} /> },
-        above_run: html! { <><OpensAtTop place={props.place.fragment()} />{ map }</> },
-        ..Default::default()
-    }
+    let text = html! {
+        <main class="document"><OpensAtTop place={props.place.fragment()} />{ map }</main>
+    };
+    PlaceParts { header: Some(props.send.clone()), text, ..PlaceParts::default() }
 }
 
 /// The page of a concept: a column of text beside either its graph or its example.
@@ -65,7 +62,7 @@ struct ConceptPage<'a> {
 }
 
 impl ConceptPage<'_> {
-    fn with_graph(&self) -> HtmlAroundRun {
+    fn with_graph(&self) -> PlaceParts {
         let (concept, send) = (self.concept, self.props.send.clone());
         let label = if self.opens_with_run() { "page-see-it-run" } else { "page-see-example" };
         let tour = self.link_to_tour();
@@ -82,24 +79,19 @@ impl ConceptPage<'_> {
             (UserAction::OpenPlayground, Some(protocol)) => open_playground(protocol),
             (action, _) => action,
         });
-        HtmlAroundRun {
-            class: "with-concept without-run",
-            header: html! { <Header send={of_header} /> },
-            above_run: self.view_above(html! { <ConceptGraph {concept} is_figure=false {send} /> }),
-            over_run: Html::default(),
-            below_run: self.view_below(buttons.into()),
-        }
+        let graph = html! { <ConceptGraph {concept} is_figure=false {send} /> };
+        self.parts(of_header, graph, buttons.into(), Html::default())
     }
 
-    fn with_example(&self) -> HtmlAroundRun {
-        let PlaceProps { lab, tool, send, .. } = *self.props;
-        let concept = self.concept;
-        let requests = (tool == Some(Tool::Request))
-            .then(|| html! { <RequestChoice key={lab.number()} lab={lab.clone()} /> });
-        let (opening, protocol) = (self.opening(), self.protocol());
-        let after_opening = html! {
+    fn with_example(&self) -> PlaceParts {
+        let PlaceProps { lab, send, .. } = *self.props;
+        let (opening, said) = (self.opening(), self.props.said.clone());
+        let first = move |skipped| html! { <>{ opening(skipped) }{ said.clone() }</> };
+        let to_try = html! {
             <>
-                { view_task(&concept.live.task, send) }
+                if self.concept.has_run() {
+                    { view_task(&self.concept.live.task, send) }
+                }
                 // The address of a concept does not have the reader's changes.
                 if lab.can_undo() {
                     <button type="button" class="to-playground"
@@ -107,20 +99,18 @@ impl ConceptPage<'_> {
                         { words::plain("page-share") }
                     </button>
                 }
-                { playground_button(send, protocol, "to-playground", "page-playground-go") }
+                { playground_button(send, self.protocol(), "to-playground", "page-playground-go") }
             </>
         };
-        let first = move |skipped| {
-            let opening = opening(skipped);
-            html! { <><div class="opening-area">{ opening }</div>{ after_opening.clone() }</> }
-        };
-        HtmlAroundRun {
-            class: if concept.has_run() { "with-concept" } else { "with-concept without-run" },
-            header: html! { <Header send={send.clone()} /> },
-            above_run: self
-                .view_above(self.figure_at(FigurePlace::InsteadOfRun).unwrap_or_default()),
-            over_run: requests.unwrap_or_default(),
-            below_run: self.view_below(first.into()),
+        let figure = self.figure_at(FigurePlace::InsteadOfRun).unwrap_or_default();
+        let before_run = self.figure_at(FigurePlace::BeforeRun);
+        PlaceParts {
+            over_stage: html! {
+                if let Some(figure) = before_run {
+                    <main class="before-run">{ figure }</main>
+                }
+            },
+            ..self.parts(send.clone(), figure, first.into(), to_try)
         }
     }
 
@@ -128,49 +118,87 @@ impl ConceptPage<'_> {
     fn opening(&self) -> impl Fn(Skipped) -> Html + use<> {
         let (lab, send) = (self.props.lab.clone(), self.props.send.clone());
         let (scenario, page) = (self.concept.live.scenario.as_str(), self.page.clone());
-        let figure = self.figure_at(FigurePlace::BeforeRun);
+        let has_figure = self.figure_at(FigurePlace::BeforeRun).is_some();
         move |skipped| {
             let Some(opening) = &page.opening else { return Html::default() };
             html! {
                 <Opening key={lab.number()} {scenario} {skipped}
                     moment={Time(opening.at_us)} caption={opening.caption.clone()}
-                    figure={figure.clone()} lab={lab.clone()}
+                    {has_figure} lab={lab.clone()}
                     view_version={lab.view_version()} send={send.clone()} />
             }
         }
     }
 
     /// The graph alone, with the sentence of its centre as the caption.
-    fn as_figure(&self) -> HtmlAroundRun {
+    fn as_figure(&self) -> PlaceParts {
         let (concept, send) = (self.concept, self.props.send.clone());
         let href = page_url::share_url(&self.props.place.fragment(), "");
         let open = words::plain("page-concept-open");
-        HtmlAroundRun {
-            class: "with-map without-run graph-alone",
-            above_run: html! {
-                <>
-                    <ConceptGraph {concept} is_figure=true {send} />
-                    <div class="graph-caption">
-                        <h1 class="visually-hidden">{ &concept.title }</h1>
-                        <p>{ &concept.sentence }</p>
-                        <a class="quiet-button" {href} target="_blank" title={open.clone()}
-                            aria-label={open}>{ icon(Icon::Open) }</a>
-                    </div>
-                </>
-            },
-            ..Default::default()
-        }
+        let text = html! {
+            <main class="document graph-alone">
+                <ConceptGraph {concept} is_figure=true {send} />
+                <div class="graph-caption">
+                    <h1 class="visually-hidden">{ &concept.title }</h1>
+                    <p>{ &concept.sentence }</p>
+                    <a class="quiet-button" {href} target="_blank" title={open.clone()}
+                        aria-label={open}>{ icon(Icon::Open) }</a>
+                </div>
+            </main>
+        };
+        PlaceParts { text, ..PlaceParts::default() }
     }
 
-    /// The way back to the map, the title, what the concept is, and the tabs with their `picture`.
-    fn view_above(&self, picture: Html) -> Html {
+    /// The page with a `picture` or beside its run. Its text keeps its place in the document, so
+    /// that what is unfolded stays so.
+    fn parts(
+        &self,
+        of_header: Callback<UserAction>,
+        picture: Html,
+        first: Callback<Skipped, Html>,
+        to_try: Html,
+    ) -> PlaceParts {
+        let PlaceProps { place, lab, tool, send, .. } = *self.props;
+        let has_run = super::has_run(place);
+        let text = html! {
+            <>
+                if tool == Some(Tool::Request) && has_run {
+                    <RequestChoice key={lab.number()} lab={lab.clone()} />
+                }
+                <div class={classes!("document", "concept-page", has_run.then_some("beside-run"))}
+                    role={if has_run { "region" } else { "main" }}
+                    aria-label={self.concept.title.as_str()}>
+                    <OpensAtTop place={place.fragment()} />
+                    <div class="concept-lead">
+                        { self.view_head() }{ picture }<Skipping view={first} />
+                    </div>
+                    <div class="concept-rest">
+                        { to_try }
+                        <ConceptText concept={self.concept} page={PtrEqPage(self.page.clone())}
+                            quotation={Quotation::at(place, lab)} send={send.clone()}
+                            figure={self.figure_at(FigurePlace::InText)} />
+                    </div>
+                </div>
+            </>
+        };
+        // In a frame, the bar of a course has the header's row to itself.
+        let header = course_place::open().is_none() || !page_url::view_options().embed;
+        PlaceParts { header: header.then_some(of_header), text, over_stage: Html::default() }
+    }
+
+    /// The two tabs, the way back to the map, the title, and what the concept is.
+    fn view_head(&self) -> Html {
         let concept = self.concept;
         let region = fetch::atlas().and_then(|atlas| atlas.region_of(&concept.id));
         let graph = ConceptsPage::Concept(concept.id.clone());
         let example = if self.opens_with_run() { "page-tab-run" } else { "page-tab-example" };
         html! {
             <>
-                <OpensAtTop place={self.props.place.fragment()} />
+                <div class="concept-tabs">
+                    { self.link_to(graph, "quiet-button", icon_of_path(GRAPH_ICON),
+                        "page-neighbours") }
+                    { self.link_to(self.example(), "quiet-button", icon(Icon::Play), example) }
+                </div>
                 <div class="concept-head">
                     <div class="breadcrumb">
                         <a href="#map">{ words::plain("page-map") }</a>
@@ -181,24 +209,6 @@ impl ConceptPage<'_> {
                     <h1>{ &concept.title }</h1>
                     <p>{ &concept.sentence }</p>
                 </div>
-                <div class="concept-tabs">
-                    { self.link_to(graph, "quiet-button", icon_of_path(GRAPH_ICON),
-                        "page-neighbours") }
-                    { self.link_to(self.example(), "quiet-button", icon(Icon::Play), example) }
-                </div>
-                { picture }
-            </>
-        }
-    }
-
-    /// The text keeps its place in the document, so that what is unfolded stays so.
-    fn view_below(&self, first: Callback<Skipped, Html>) -> Html {
-        html! {
-            <>
-                <div><Skipping view={first} /></div>
-                <ConceptText concept={self.concept} page={PtrEqPage(self.page.clone())}
-                    quotation={Quotation::at(self.props.place, self.props.lab)}
-                    figure={self.figure_at(FigurePlace::InText)} send={self.props.send.clone()} />
             </>
         }
     }

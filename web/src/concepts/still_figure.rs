@@ -25,7 +25,8 @@ pub(super) fn view_figure(figure: &'static StillFigure, drawing: &str, place: Fi
         FigurePlace::InText => ("text-figure", "page-still-in-text"),
     };
     html! {
-        <figure {class}>
+        // In a low window it scrolls.
+        <figure {class} tabindex={(place != FigurePlace::InText).then_some("0")}>
             <div class="drawing" aria-hidden="true">
                 { Html::from_html_unchecked(drawing.to_owned().into()) }
             </div>

@@ -1,5 +1,5 @@
-//! The bar above an item: the course, the place in it, and the ways on and back. What comes and
-//! goes is said in the guide: the item's note and goal, and the way back for a reader who has left.
+//! An item's bar in the header's row: the course, the place in it, and the ways on and back. The
+//! rest is said in the guide: the item's note and goal, and the way back for a reader who has left.
 
 use super::parts::{item_title, link_to, points, request, standing_class};
 use super::screen::{HAND_IN, ReachedScreen, Screen};
@@ -18,26 +18,27 @@ use yew::prelude::*;
 const MARKS_MAX: usize = 24;
 
 /// See [`super::bar()`].
-pub(super) fn view(send: &Callback<UserAction>) -> Html {
+pub(super) fn view(send: &Callback<UserAction>, has_way_back: bool) -> Html {
     match (course_place::open(), ReachedScreen::latest().map(|it| it.screen)) {
         (Some(_), Some(Screen::Item(open, index))) => {
             html! { <Bar {open} {index} send={send.clone()} /> }
         }
         (Some(_), Some(Screen::Practice(page))) => page.view_bar(send),
+        (None, Some(screen)) if has_way_back => view_way_back(&screen, "course-bar", send),
         _ => Html::default(),
     }
 }
 
 /// See [`super::notices()`].
-pub(super) fn view_notices(send: &Callback<UserAction>) -> Html {
+pub(super) fn view_notices(send: &Callback<UserAction>, has_way_back: bool) -> Html {
     match (course_place::open(), ReachedScreen::latest().map(|it| it.screen)) {
         (Some(_), Some(Screen::Item(open, index))) => html! { <ItemNotices {open} {index} /> },
-        (None, Some(screen)) => view_way_back(&screen, send),
+        (None, Some(screen)) if has_way_back => view_way_back(&screen, "course-return", send),
         _ => Html::default(),
     }
 }
 
-fn view_way_back(screen: &Screen, send: &Callback<UserAction>) -> Html {
+fn view_way_back(screen: &Screen, class: &'static str, send: &Callback<UserAction>) -> Html {
     let Some(open) = screen.course() else { return Html::default() };
     let link = screen.item().map_or_else(|| open.address().to_owned(), |it| open.item_link(it));
     let text =
@@ -49,11 +50,13 @@ fn view_way_back(screen: &Screen, send: &Callback<UserAction>) -> Html {
     // A frame has no address that would lead back.
     let leave = (!page_url::view_options().embed).then(|| close_button(leave));
     html! {
-        <nav class="course-return" aria-label={words::plain("page-course")}>
-            { link_to(&link, "course-title", text, send) }
-            if course_place::is_graded() {
-                <small>{ words::plain("page-graded-still-open") }</small>
-            }
+        <nav {class} aria-label={words::plain("page-course")}>
+            <div class="course-place">
+                { link_to(&link, "course-title", text, send) }
+                if course_place::is_graded() {
+                    <small>{ words::plain("page-graded-still-open") }</small>
+                }
+            </div>
             <>{ for leave }</>
         </nav>
     }
@@ -94,25 +97,31 @@ fn Bar(Props { open, index, send }: &Props) -> Html {
     let save_copy = words::plain("page-course-save-copy");
     html! {
         <nav class="course-bar" aria-label={words::plain("page-course")}>
-            { link_to(open.address(), "course-title", words::translated(open.title()), send) }
-            <small class="warning" hidden={keeper() != Keeper::Tab}>
-                { words::plain("page-course-not-kept") }
-            </small>
-            if keeper() == Keeper::Browser && !progress.is_empty() {
-                <UnlessPersistent>
-                    { link_to(open.address(), "course-copy", save_copy, send) }
-                </UnlessPersistent>
-            }
-            if item.tour_part().is_some() && item.points() > 0 {
-                <span class="course-score">{ score(&progress.standing(item), open.mode()) }</span>
-            }
-            if open.points() > 0 {
-                { link_to(&open.page_link(HAND_IN), "course-hand-in", hand_in, send) }
-            }
-            <span class="course-marks" aria-hidden="true">{ for marks }</span>
-            <span class="course-position" role="status">
-                { words::say("page-course-position", &place) }
-            </span>
+            <div class="course-place">
+                { link_to(open.address(), "course-title", words::translated(open.title()), send) }
+                <div class="course-facts">
+                    <small class="warning" hidden={keeper() != Keeper::Tab}>
+                        { words::plain("page-course-not-kept") }
+                    </small>
+                    if keeper() == Keeper::Browser && !progress.is_empty() {
+                        <UnlessPersistent>
+                            { link_to(open.address(), "course-copy", save_copy, send) }
+                        </UnlessPersistent>
+                    }
+                    if item.tour_part().is_some() && item.points() > 0 {
+                        <span class="course-score">
+                            { score(&progress.standing(item), open.mode()) }
+                        </span>
+                    }
+                    if open.points() > 0 {
+                        { link_to(&open.page_link(HAND_IN), "course-hand-in", hand_in, send) }
+                    }
+                    <span class="course-marks" aria-hidden="true">{ for marks }</span>
+                    <span class="course-position" role="status">
+                        { words::say("page-course-position", &place) }
+                    </span>
+                </div>
+            </div>
             { step("page-course-previous", "M11 4L6 9l5 5", index.checked_sub(1)) }
             { step("page-course-next", "M7 4l5 5-5 5", Some(index + 1)) }
         </nav>

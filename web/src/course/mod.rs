@@ -1,7 +1,7 @@
 //! Courses in the page: following one, handing it in, putting one together, and grading it.
 //!
-//! An item of a course is an ordinary run, a tour or a concept page, with a bar above it. All of
-//! this is in three chunks: `results` notes what any reader does, `courses` has what a student
+//! An item of a course is an ordinary run, a tour or a concept page, with a bar in its header. All
+//! of this is in three chunks: `results` notes what any reader does, `courses` has what a student
 //! needs, and `course_tools` what a teacher does. This file is the border: the pages call nothing
 //! else.
 
@@ -43,7 +43,7 @@ use crate::actions::user_actions::UserAction;
 use crate::browser::browser_storage::tab_storage;
 use crate::browser::chunk::chunk;
 use crate::browser::clock;
-use crate::concepts::{self, HtmlAroundRun, PlaceProps};
+use crate::concepts::{self, PlaceParts, PlaceProps};
 use crate::glossary::FETCH_DELAY_MS;
 use crate::opening::scenario_loading::{LoadCourse, LoadOutcome, Loading};
 use crate::state::lab_handle::LabHandle;
@@ -63,9 +63,9 @@ const BOOKMARK_KEY: &str = "faultline-bookmark";
 /// The functions of the chunk `courses`.
 pub(crate) struct CoursesChunk {
     load: LoadCourse,
-    view: fn(&PlaceProps<'_>) -> HtmlAroundRun,
-    bar: fn(&Callback<UserAction>) -> Html,
-    notices: fn(&Callback<UserAction>) -> Html,
+    view: fn(&PlaceProps<'_>) -> PlaceParts,
+    bar: fn(&Callback<UserAction>, bool) -> Html,
+    notices: fn(&Callback<UserAction>, bool) -> Html,
     was_drawn: fn(&mut Option<Rc<CoursePlace>>),
     turn_page: fn(bool, &Callback<UserAction>) -> bool,
 }
@@ -108,21 +108,21 @@ pub(crate) fn load(request: &mut ScenarioRequest) -> Loading<'_> {
 }
 
 /// The parts of a place: a page about courses, or one about concepts.
-pub(crate) fn view_place(props: &PlaceProps<'_>) -> HtmlAroundRun {
+pub(crate) fn view_place(props: &PlaceProps<'_>) -> PlaceParts {
     match (props.place, courses::loaded()) {
         (ConceptsPage::Course, Some(courses)) => (courses.view)(props),
         _ => concepts::view(props),
     }
 }
 
-/// The bar above an item of a course.
-pub(crate) fn bar(send: &Callback<UserAction>) -> Html {
-    courses::loaded().map(|courses| (courses.bar)(send)).unwrap_or_default()
+/// The bar of a course's item. With `has_way_back`, a reader who has left the course gets that.
+pub(crate) fn bar(send: &Callback<UserAction>, has_way_back: bool) -> Html {
+    courses::loaded().map(|courses| (courses.bar)(send, has_way_back)).unwrap_or_default()
 }
 
-/// What a course says about the page: an item's note and goal, or the way back to it.
-pub(crate) fn notices(send: &Callback<UserAction>) -> Html {
-    courses::loaded().map(|courses| (courses.notices)(send)).unwrap_or_default()
+/// What a course says in the guide: an item's note and goal, or with `has_way_back` the way back.
+pub(crate) fn notices(send: &Callback<UserAction>, has_way_back: bool) -> Html {
+    courses::loaded().map(|courses| (courses.notices)(send, has_way_back)).unwrap_or_default()
 }
 
 /// After a reload, gives the first run its reader's answers and their attempt at a task back. Call

@@ -14,8 +14,7 @@ use crate::actions::keyboard_shortcuts::focus;
 use crate::actions::user_actions::UserAction;
 use crate::base::words;
 use crate::browser::page_url;
-use crate::concepts::{HtmlAroundRun, PlaceProps};
-use crate::widgets::header::Header;
+use crate::concepts::{PlaceParts, PlaceProps};
 use faultline_session::QuestionView;
 use faultline_teaching::course::Mode;
 use gloo::utils::document;
@@ -151,9 +150,9 @@ impl ReachedScreen {
 }
 
 /// See [`super::view_place`].
-pub(super) fn view(props: &PlaceProps<'_>) -> HtmlAroundRun {
+pub(super) fn view(props: &PlaceProps<'_>) -> PlaceParts {
     let Some(ReachedScreen { screen, notice, .. }) = ReachedScreen::open() else {
-        return HtmlAroundRun::default();
+        return PlaceParts::default();
     };
     let (send, is_embedded) = (props.send.clone(), page_url::view_options().embed);
     let content = match &screen {
@@ -167,22 +166,14 @@ pub(super) fn view(props: &PlaceProps<'_>) -> HtmlAroundRun {
         }
         _ => course_tools::loaded().map(|tools| (tools.view)(&screen, send)).unwrap_or_default(),
     };
-    let (mut header, mut trail) = (Html::default(), Html::default());
-    if !is_embedded {
-        header = html! { <Header send={props.send.clone()} /> };
-        trail = view_trail(&screen, props.send);
-    }
-    let content = html! { <>{ trail }{ content }</> };
-    HtmlAroundRun {
-        class: match is_embedded {
-            true => "with-map without-run with-course without-header",
-            false => "with-map without-run with-course",
-        },
-        header,
-        // Every visit opens a run behind the page, and begins with new components.
-        above_run: html! { <CoursePage key={props.lab.number()} {notice}>{ content }</CoursePage> },
-        ..HtmlAroundRun::default()
-    }
+    let trail = (!is_embedded).then(|| view_trail(&screen, props.send));
+    // Every visit opens a run behind the page, and begins with new components.
+    let text = html! {
+        <main class="document">
+            <CoursePage key={props.lab.number()} {notice}>{ trail }{ content }</CoursePage>
+        </main>
+    };
+    PlaceParts { text, ..PlaceParts::default() }
 }
 
 #[derive(Properties, PartialEq)]
@@ -197,7 +188,7 @@ struct CoursePageProps {
 fn CoursePage(props: &CoursePageProps) -> Html {
     use_effect_with((), |()| {
         let find = |selector| document().query_selector(selector).ok().flatten();
-        find(".place > .column").inspect(|column| column.set_scroll_top(0));
+        find(".document").inspect(|text| text.set_scroll_top(0));
         let hands_in =
             ReachedScreen::open().is_some_and(|it| matches!(it.screen, Screen::HandIn(_)));
         // A frame must not take the focus from its host.

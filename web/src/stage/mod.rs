@@ -63,7 +63,7 @@ pub(crate) struct Props {
 impl Props {
     /// Whether the diagram is the main part of the page.
     fn is_main(&self) -> bool {
-        !self.chrome.is_in_text && self.chrome.guide != Guide::Welcome
+        self.chrome.guide != Guide::Welcome
     }
 
     /// Whether what is done in the picture becomes a line of a script.

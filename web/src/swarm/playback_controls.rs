@@ -25,7 +25,6 @@ impl SwarmRun {
         let (send, editable) = (props.send, props.chrome.may.change);
         let undo = [self.swarm.can_undo() || props.can_undo_visit, self.swarm.can_redo()];
         playback_bar(BarParts {
-            in_text: false,
             steps: step_buttons(send, self.swarm.playing(), BY_SLICE),
             clock: html! { <span class="clock">{ self.swarm.clock_text() }</span> },
             tempo: self.view_speeds(send),

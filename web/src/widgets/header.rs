@@ -42,6 +42,8 @@ pub(crate) struct Props {
     /// Whether the tour of the run's protocol is finished, which changes its link.
     #[prop_or_default]
     pub(crate) has_finished_tour: bool,
+    /// The bar of a course, if there is one.
+    pub(crate) course_bar: Html,
     pub(crate) send: Callback<UserAction>,
 }
 
@@ -88,6 +90,7 @@ pub(crate) fn Header(props: &Props) -> Html {
                 { opener("systems-button of-library", "page-all-systems", more, Dialog::Systems) }
                 { link("map-link", "map", words::plain("page-map")) }
                 <div class="header-title">{ for title.chain(concept) }</div>
+                { props.course_bar.clone() }
                 { edit.unwrap_or_default() }
                 { link("practise-link of-library", PRACTICE_LINK, words::plain("page-practise")) }
                 { opener("create-button of-library", "page-create", more, Dialog::Create) }

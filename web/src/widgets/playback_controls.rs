@@ -91,8 +91,6 @@ pub(crate) struct Props {
     pub(crate) can_undo_visit: bool,
     /// *Play until*, once it is loaded.
     pub(crate) run_until: Option<Html>,
-    /// Whether the run is within a text. Then its bar is not the footer of the page.
-    pub(crate) in_text: bool,
     pub(crate) playback_refs: PlaybackRefs,
     pub(crate) send: Callback<UserAction>,
 }
@@ -103,7 +101,6 @@ pub(crate) fn PlaybackControls(props: &Props) -> Html {
     let undo = [props.lab.can_undo() || props.can_undo_visit, props.lab.can_redo()];
     let refs = &props.playback_refs;
     playback_bar(BarParts {
-        in_text: props.in_text,
         steps: step_buttons(&props.send, props.playing, BY_EVENT),
         clock: html! { <span class="clock" ref={refs.clock.clone()}></span> },
         tempo: html! { <><span class="speed" ref={refs.speed.clone()}></span>{ tempo(props) }</> },
@@ -166,7 +163,6 @@ pub(crate) struct BarParts<'a> {
     pub(crate) by_hand: Option<Html>,
     pub(crate) send: &'a Callback<UserAction>,
     pub(crate) editable: bool,
-    pub(crate) in_text: bool,
 }
 
 /// The layout of the bar.
@@ -190,8 +186,7 @@ pub(crate) fn playback_bar(parts: BarParts<'_>) -> Html {
         </>
     };
     html! {
-        <footer class="playback-controls" aria-label={words::plain("page-transport")}
-            role={parts.in_text.then_some("group")}>
+        <footer class="playback-controls" aria-label={words::plain("page-transport")}>
             <div class="steps" role="group" aria-label={words::plain("page-transport")}>
                 { parts.steps }
             </div>

@@ -5,7 +5,7 @@ use super::{Msg, Workspace};
 use crate::actions::user_actions::{Dialog, UserAction};
 use crate::base::words;
 use crate::browser::page_url;
-use crate::chrome::Chrome;
+use crate::chrome::{Chrome, Guide};
 use crate::dialog::dialogs;
 use crate::dialog::run_overlays::OverlayProps;
 use crate::opening::banners::{loading_banner, not_loaded_banner, opening_banner};
@@ -50,7 +50,7 @@ impl Workspace {
         let (visit, send) = (self.visit(), &self.send);
         html! {
             <div class="notices">
-                { chrome.has_notices.then(|| self.view_ways_back()) }
+                { (chrome.guide != Guide::Document).then(|| self.view_ways_back(chrome)) }
                 { banner(send, visit.attention.banner.as_deref()) }
                 { opening_banner(&self.opening, send) }
                 { self.view_overlay_status() }

@@ -5,13 +5,11 @@ use crate::opening::host_messages::host_messages;
 
 /// Scrolls the text of a concept or of the map by most of its height; `false` at its end.
 pub(super) fn scroll_text(forward: bool) -> bool {
-    // Which of them scrolls depends on the width of the window.
-    [".place > .column", ".place"].into_iter().any(|selector| {
-        let Ok(Some(text)) = gloo::utils::document().query_selector(selector) else { return false };
-        let (before, by) = (text.scroll_top(), text.client_height() * 4 / 5);
-        text.set_scroll_top(if forward { before + by } else { before - by });
-        text.scroll_top() != before
-    })
+    let text = gloo::utils::document().query_selector(".document");
+    let Ok(Some(text)) = text else { return false };
+    let (before, by) = (text.scroll_top(), text.client_height() * 4 / 5);
+    text.set_scroll_top(if forward { before + by } else { before - by });
+    text.scroll_top() != before
 }
 
 impl Workspace {

@@ -1,47 +1,44 @@
-//! The map and the pages of concepts and courses, which show the run within their texts.
+//! The map and the pages of concepts and courses, and the ways back to them.
 
-use super::listen::drop_file;
 use super::{Workspace, way_back};
 use crate::actions::course_place;
-use crate::chrome::{Chrome, Mode};
-use crate::concepts::{self, PlaceProps};
+use crate::chrome::{Chrome, Guide, Mode, Staged};
+use crate::concepts::{self, PlaceParts, PlaceProps};
 use crate::course;
 use std::mem::take;
 use yew::prelude::*;
 
 impl Workspace {
-    /// The run as the place shows it: in the middle of a text, or alone. The text has the `story`.
-    pub(super) fn view_place(&self, chrome: Chrome, run: Html, story: Html) -> Html {
+    /// What the place puts into the slots. It includes what is `said` about the run, and so does
+    /// the result if the page is no place.
+    pub(super) fn view_place(&self, said: Html) -> PlaceParts {
         let (visit, send) = (self.visit(), &self.send);
-        let parts = visit.mode.place().zip(visit.run.lab()).map(|(place, lab)| {
-            course::view_place(&PlaceProps { place, lab, tool: visit.tool, send })
-        });
-        let parts = parts.unwrap_or_default();
-        let story = if chrome.shows_run { story } else { Html::default() };
-        // The run is always at the same place of the document: it goes on when its place changes.
-        html! {
-            <>
-            { course::bar(send) }
-            // Otherwise these are in the guide.
-            <div class="above-page">{ (!chrome.has_notices).then(|| self.view_ways_back()) }</div>
-            <div class={classes!("place", parts.class)} ondrop={drop_file(send)}
-                ondragover={Callback::from(|event: DragEvent| event.prevent_default())}>
-                <div class="beside">{ parts.header }</div>
-                <div class="column" role={chrome.is_in_text.then_some("main")}>
-                    <div class="above-run">{ parts.above_run }</div>
-                    <div class="run">{ run }{ parts.over_run }</div>
-                    <div class="below-run">{ story }{ parts.below_run }</div>
-                </div>
-            </div>
-            </>
+        match visit.mode.place().zip(visit.run.lab()) {
+            Some((place, lab)) => {
+                course::view_place(&PlaceProps { place, lab, tool: visit.tool, said, send })
+            }
+            None => PlaceParts { text: said, ..PlaceParts::default() },
         }
     }
 
+    /// The bar of a course, for the header's row.
+    pub(super) fn view_course_bar(&self, chrome: Chrome) -> Html {
+        course::bar(&self.send, self.has_way_back_in_bar(chrome))
+    }
+
+    /// Whether the way back to a course takes the place of its bar. A frame so keeps that row, and
+    /// with it the stage's rectangle.
+    fn has_way_back_in_bar(&self, chrome: Chrome) -> bool {
+        self.options.embed || !(chrome.has_notices || chrome.guide == Guide::Document)
+    }
+
     /// What led the reader here: a course, or a story that was left for a detour.
-    pub(super) fn view_ways_back(&self) -> Html {
+    pub(super) fn view_ways_back(&self, chrome: Chrome) -> Html {
         let detour = self.visit().trail.detour.as_ref();
+        let detour = detour.filter(|_| chrome.has_notices || chrome.stage == Staged::Picture);
         html! { <>
-            { course::notices(&self.send) }{ detour.map(|it| way_back::view(it, &self.send)) }
+            { course::notices(&self.send, !self.has_way_back_in_bar(chrome)) }
+            { detour.map(|it| way_back::view(it, &self.send)) }
         </> }
     }
 

@@ -6,10 +6,10 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 
 /// What can scroll. Which of them does depends on the width of the window.
-const SCROLLING: &str = ".place, .place > .column, .page, .concept-graph, .story-steps, .tour, \
-    .guide, .tab-panel, .tour-list";
+const SCROLLING: &str =
+    ".page, .document, .concept-graph, .story-steps, .tour, .guide, .tab-panel, .tour-list";
 /// The folds of texts and panels. Menus are closed when the reader returns.
-const FOLDS: &str = ".place details:not(.drop-down, .drop-down *, dialog *)";
+const FOLDS: &str = ".page details:not(.drop-down, .drop-down *, dialog *)";
 
 /// Each list has a value for every such element, in the order of the document.
 #[derive(Clone, PartialEq, Default, Debug)]

@@ -2,12 +2,14 @@
 
 use super::Workspace;
 use super::first_screen::{self, view_tours};
+use super::listen::drop_file;
 use super::run::Run;
 use crate::actions::user_actions::{Tab, UserAction};
 use crate::base::words;
 use crate::browser::live_region::{Announcement, LiveRegion};
 use crate::browser::page_url::ViewOptions;
 use crate::chrome::{self, Chrome, Guide, Side, Staged, offers_playground};
+use crate::concepts::PlaceParts;
 use crate::figure::figure_view;
 use crate::panel::run_data::run_data;
 use crate::reader::{announcer, story::Story};
@@ -28,7 +30,7 @@ pub(super) fn page_class(chrome: Chrome, options: &ViewOptions) -> String {
     let class = match chrome.guide {
         Guide::Welcome => return first_screen::CLASS.to_owned(),
         Guide::Caption => "page embed as-figure".to_owned(),
-        _ if chrome.is_in_text => "page embed".to_owned(),
+        _ if chrome.is_in_text => "page".to_owned(),
         _ => options.class(),
     };
     class + &chrome.grid.class()
@@ -42,26 +44,34 @@ impl Workspace {
             Run::Swarm(swarm) => swarm.borrow().view(&self.swarm_props(chrome)),
             Run::Events(lab) => [self.view_guide(lab, chrome), self.view_staged(lab, chrome)],
         };
-        let guide = html! {
-            <div class="guide">
-                { chrome.has_notices.then(|| self.view_notices(chrome)) }{ said }
-            </div>
-        };
-        // They come last, or the Tab key would pass every event on its way to the picture.
-        let side = [guide, self.view_tabs(chrome)];
-        let ([guide, tabs], in_text) =
-            if chrome.is_in_text { (Default::default(), side) } else { (side, Default::default()) };
-        let run = html! {
-            <div class={page_class(chrome, &self.options)} data-guide={guide_kind(chrome)}
-                data-sheet={self.sheet_state(chrome)}>
-                { self.view_header(chrome) }
-                { guide }{ staged }
+        let PlaceParts { header, text, over_stage } = self.view_place(said);
+        // A frame has no header, so the bar of a course has that row.
+        let is_bare = self.options.embed && header.is_none();
+        let (mut in_header, mut alone) = (self.view_course_bar(chrome), Html::default());
+        if is_bare {
+            std::mem::swap(&mut in_header, &mut alone);
+        }
+        let embed = if is_bare && chrome.is_in_text { " embed" } else { "" };
+        html! {
+            <div class={page_class(chrome, &self.options) + embed} data-guide={guide_kind(chrome)}
+                data-sheet={self.sheet_state(chrome)} ondrop={drop_file(&self.send)}
+                ondragover={Callback::from(|event: DragEvent| event.prevent_default())}>
+                { self.view_header(chrome, header, in_header) }{ alone }
+                <div class="guide">
+                    if chrome.has_notices {
+                        { self.view_notices(chrome) }
+                    } else if chrome.guide == Guide::Document {
+                        <div class="notices">{ self.view_ways_back(chrome) }</div>
+                    }
+                    { text }
+                </div>
+                { staged }{ over_stage }
                 { start_button(&self.send, !self.waits_for_click || !chrome.shows_run) }
-                { tabs }
+                // They come last, or the Tab key would pass every event on its way to the picture.
+                { self.view_tabs(chrome) }
                 <div class="overlays">{ self.view_overlays(chrome) }</div>
             </div>
-        };
-        self.view_place(chrome, run, in_text.into_iter().collect())
+        }
     }
 
     /// How the guide, the tabs and the tools share their space. None of it moves the stage.
@@ -84,7 +94,7 @@ impl Workspace {
     fn view_guide(&self, lab: &LabHandle, chrome: Chrome) -> Html {
         let playing = self.visit().run.is_playing();
         match chrome.guide {
-            Guide::Silent => None,
+            Guide::Silent | Guide::Document => None,
             Guide::Welcome => Some(self.view_first_screen(lab, playing)),
             Guide::Script => self.view_script_editor(lab, playing),
             Guide::Tour => self.view_tour(lab, playing, chrome),
@@ -109,17 +119,24 @@ impl Workspace {
             Staged::DiagramEditor => self.view_diagram_editor(lab, chrome),
             Staged::Question => self.view_question(lab, chrome),
             Staged::Comparison => self.view_comparison(lab, chrome),
-            Staged::Picture => Some(self.view_run(lab, chrome)),
+            Staged::Picture => chrome.shows_run.then(|| self.view_run(lab, chrome)),
         }
         .unwrap_or_default()
     }
 
-    fn view_header(&self, chrome: Chrome) -> Html {
-        let (visit, send) = (self.visit(), self.send.clone());
-        match chrome.header {
-            chrome::Header::Hidden => return Html::default(),
-            chrome::Header::Home => return html! { <Header is_home=true {send} /> },
-            chrome::Header::Run => {}
+    /// The header, with the bar of a course. `of_place` takes its actions on the page of a place.
+    fn view_header(
+        &self,
+        chrome: Chrome,
+        of_place: Option<Callback<UserAction>>,
+        course_bar: Html,
+    ) -> Html {
+        let (visit, is_home) = (self.visit(), chrome.header == chrome::Header::Home);
+        let send = of_place.unwrap_or_else(|| self.send.clone());
+        if chrome.header == chrome::Header::Hidden {
+            return Html::default();
+        } else if is_home || chrome.is_in_text {
+            return html! { <Header {is_home} {course_bar} {send} /> };
         }
         let is_question = chrome.stage == Staged::Question;
         let title = if is_question { words::plain("page-ask") } else { visit.run.title() };
@@ -128,7 +145,7 @@ impl Workspace {
         });
         html! {
             <Header run={(visit.protocol(), title)} concept={visit.trail.concept.clone()}
-                section={chrome.section} may_ask={chrome.may.ask} {script}
+                section={chrome.section} may_ask={chrome.may.ask} {script} {course_bar}
                 has_finished_tour={tours::is_finished(visit.protocol())} {send} />
         }
     }
@@ -196,7 +213,7 @@ impl Workspace {
                 let until = stage_handling::loaded().filter(|_| chrome.has_toolbar);
                 Some(html! {
                     <PlaybackControls lab={lab.clone()} view_version={self.view_version}
-                        playing={self.visit().run.is_playing()} in_text={chrome.is_in_text}
+                        playing={self.visit().run.is_playing()}
                         editable={chrome.has_toolbar} can_undo_visit={self.can_undo_visit()}
                         run_until={until.map(|chunk| (chunk.run_until)(lab, &self.send))}
                         playback_refs={self.playback_refs.clone()} send={self.send.clone()} />
@@ -238,6 +255,7 @@ fn guide_kind(chrome: Chrome) -> &'static str {
         _ if chrome.hides_guide => "hidden",
         Guide::Silent => "hidden",
         Guide::Script => "script",
+        Guide::Document => "document",
         Guide::Tour => "story tour",
         _ if chrome.tells_story && !chrome.has_playback => "story calm",
         _ if chrome.tells_story => "story",

@@ -119,7 +119,7 @@ impl Page {
         }
     }
 
-    /// The bar above a worked solution, with the way back.
+    /// The bar of a worked solution, with the way back.
     pub(super) fn view_bar(&self, send: &Callback<UserAction>) -> Html {
         let Self::Solution(variant) = self else { return Html::default() };
         let [back, another] = ["page-practice-back", "page-practice-another"].map(words::plain);
