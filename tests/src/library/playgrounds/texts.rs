@@ -51,3 +51,16 @@ fn every_sentence_leads_to_a_concept_and_every_goal_has_a_hint_and_says_what_it_
         Texts::of(&start.protocol).0.into_iter().filter_map(problem).collect()
     });
 }
+
+#[test]
+fn the_journal_says_what_was_done_where_an_answer_is_only_done() {
+    for (about, _) in faultline_scenario::protocols() {
+        for answer in about.answers {
+            let is_bare = format!("{}-answer-{} = done", about.id, answer.id);
+            if file_of(about.id, "en.ftl").lines().any(|line| line == is_bare) {
+                let own = format!("journal-answer-{}", answer.id);
+                assert!(Texts::of(about.id).0.contains_key(&own), "{}: {own}", about.id);
+            }
+        }
+    }
+}

@@ -152,3 +152,5 @@ balancer-decision-ignores-silence = { $node } ignores the failed health checks o
     .concept = failure-detector
 balancer-decision-passes-again = { $node } passes request { $request } on again, to { $next }. It has had no response from { $server } for { $waited }.
     .concept = retry
+
+balancer-journal-answer-done = { $node } tells the client that a server has handled its request.

@@ -115,3 +115,5 @@ chain-decision-asks-tail = { $node } asks the tail, { $tail }, which value to re
 chain-decision-reads-dirty = { $node } returns a value that the tail may not have. It does not know whether its last update of { $key } has reached the tail. The rule is broken on purpose.
     .short = Answered without asking
     .concept = linearizability
+
+chain-journal-answer-done = { $node } tells the client that its write has been applied.

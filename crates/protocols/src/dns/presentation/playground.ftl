@@ -115,3 +115,5 @@ dns-decision-joins = { $node } lets clients share one lookup of { $name }. It is
     .concept = name-service
 dns-decision-forges = { $node } sends forged answers about { $name }. Each resolver is sent { $count } of them, with different query numbers.
     .concept = security
+
+dns-journal-answer-set = { $node } tells the client that the name has its new address.

@@ -171,3 +171,5 @@ multipaxos-decision-breaks-lease = { $node } answers the Prepare of { $candidate
     .concept = lease
 multipaxos-decision-forgets = { $node } forgets that it has promised ballot { $promised }.
     .concept = crash-recovery
+
+multipaxos-journal-answer-done = { $node } tells the client that its write has been applied.

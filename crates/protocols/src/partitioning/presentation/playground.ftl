@@ -129,3 +129,6 @@ partitioning-decision-asks-for-lists = { $node } has lost the list of servers. I
     .concept = crash-recovery
 partitioning-decision-learns-list = { $node } recovers the list of servers.
     .concept = crash-recovery
+
+partitioning-journal-answer-changed = { $node } tells the client that the list of servers has been changed.
+partitioning-journal-answer-found = { $node } tells the client that its key has been found.

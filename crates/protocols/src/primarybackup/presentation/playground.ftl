@@ -111,3 +111,5 @@ primarybackup-decision-drops-updates = { $node } discards data that the primary 
     .concept = primary-backup
 primarybackup-decision-sends-again = { $node } repeats its unconfirmed messages to { $backup }. { $backup } has not yet confirmed everything that { $node } had sent before its previous ping.
     .concept = retry
+
+primarybackup-journal-answer-done = { $node } tells the client that its write has been applied.

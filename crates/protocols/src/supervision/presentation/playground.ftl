@@ -124,3 +124,5 @@ supervision-decision-is-not-running = Order { $order } is lost. It has reached {
     .concept = actor-model
 supervision-decision-kills = { $node } kills { $actor }. It told that actor to stop { $waited } ago, and the shutdown timeout has run out without a confirmation.
     .concept = supervision
+
+supervision-journal-answer-done = { $node } tells the client that its order has been carried out.

@@ -86,3 +86,5 @@ telephone-decision-loses-call = { $node } loses the call. The phone has heard no
 telephone-decision-reclaims = { $node } takes circuit { $circuit } back from { $phone }. It has heard nothing from that phone for too long, so it treats the call as over.
     .short = Freed after a timeout
     .concept = timeout
+
+telephone-journal-answer-done = { $node } tells the client that it has moved or hung up, as it was asked to.
