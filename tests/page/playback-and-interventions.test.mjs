@@ -73,7 +73,7 @@ slowTest("the run plays on until something happens, and a click on its mark lead
   async (t) => {
     const site = await servePage(t);
     const user = await PageUser.open(t, browser, site, { scene: "first-leader" });
-    await choose(user.page, "Play until …", { label: "one node is leader" });
+    await choose(user.page, "Play until …", { label: "one node has the role “leader”" });
     const sentence = user.page.locator(".sentence-bar");
     await sentence.getByText(/becomes the leader of term 1/).waitFor();
     await user.page.keyboard.press("Home");

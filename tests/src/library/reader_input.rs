@@ -43,8 +43,11 @@ fn a_run_is_played_only_until_a_role_that_a_node_can_take_on() {
     let session = story("paxos", "none");
     let is_offered =
         |text: &str| describe::stop_conditions(session.timeline()).iter().any(|it| it.0 == text);
-    assert!(is_offered("one node is proposing"));
-    assert!(!is_offered("one node is node") && !is_offered("one node is acceptor"));
+    assert!(is_offered("one node has the role “proposing”"));
+    assert!(
+        !is_offered("one node has the role “node”")
+            && !is_offered("one node has the role “acceptor”")
+    );
 }
 
 #[test]

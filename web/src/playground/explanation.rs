@@ -52,7 +52,8 @@ pub(super) fn ExplanationCard(props: &Props) -> Html {
     let change = use_until_read(props.change.clone());
     let sentence = change.as_ref().map(|change| &change.sentence).or(props.sentence.as_ref());
     let actions = (props.actions, change.as_ref().map(|change| change.number));
-    let announced = use_announcement(sentence.map(|it| (it.id, it.text.clone())), actions);
+    let current = sentence.filter(|it| !it.is_outdated);
+    let announced = use_announcement(current.map(|it| (it.id, it.text.clone())), actions);
     let situation = change.as_ref().map(|change| &change.sentence).or(props.situation.as_ref());
     let class = classes!(
         "explanation",

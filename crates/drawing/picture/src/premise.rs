@@ -2,7 +2,7 @@
 //! on purpose, the settings that the scenario names, and what the network loses or duplicates.
 //!
 //! The line keeps its height for the whole run. If a reader causes loss in a run without this line,
-//! that is stated only where it covers nothing.
+//! that is stated beside the count, or else where it covers nothing.
 
 use crate::base::canvas::{Align, Canvas};
 use crate::base::font::Font;
@@ -89,6 +89,26 @@ pub(crate) fn draw(
         free_from = Some(whole.right + 2.0 * GAP);
     }
     free_from
+}
+
+/// States the faults of the network in a `line` at the top, of which a count needs `shared` pixels.
+/// No label can take that place from them. Returns where the rest of the line begins.
+pub(crate) fn draw_faults(canvas: &mut Canvas, run: &ShownRun<'_>, line: Rect, shared: f32) -> f32 {
+    let (font, stage, mut faults) = (font_for(line), into_margin(line), statements(run));
+    faults.retain(|it| matches!(it.kind, StatementKind::Fault));
+    // The second try has their short forms.
+    for _ in 0..2 {
+        let plates = plates(&faults, font, stage);
+        if let Some(Plate { rect, .. }) = plates.last()
+            && rect.bottom <= stage.top + HEIGHT
+            && rect.right + GAP + shared <= stage.right
+        {
+            draw_banner(canvas, &plates, font, true);
+            return rect.right + GAP;
+        }
+        faults.iter_mut().for_each(|fault| fault.text = std::mem::take(&mut fault.short));
+    }
+    stage.left
 }
 
 /// When all else is there, draws a premise that is not in the top line where it covers nothing. A

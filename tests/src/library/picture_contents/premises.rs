@@ -1,10 +1,12 @@
 //! A picture states the premise of its run.
 
-use crate::library::pictures::{go_to, outlines, texts};
+use crate::library::pictures::{go_to, outlines, pointing, texts};
 use crate::support::random_commands::{apply, open};
 use faultline_kernel::Time;
 use faultline_picture::{Picture, Point, Subject};
-use faultline_scenario::{Input, Scenario};
+use faultline_scenario::catalogue::protocol_catalogue::PLAYGROUND;
+use faultline_scenario::{Input, Scenario, library_scenario};
+use faultline_session::picture::Figures;
 use faultline_session::{Command, Session, describe};
 
 const LAPTOP: Point = Point::new(900.0, 520.0);
@@ -73,4 +75,19 @@ fn loss_that_the_user_brings_about_moves_no_node_either() {
     let after = describe::picture(&session, LAPTOP);
     assert_eq!([&before, &after].map(premise), ["", "20 % of all messages are lost"]);
     assert_eq!(outlines(&before), outlines(&after));
+}
+
+#[test]
+fn loss_in_a_playground_stays_stated_beside_the_count() {
+    let scenario = library_scenario("rumour", PLAYGROUND).expect("it is in the library");
+    let mut session = open(&scenario);
+    apply(&mut session, Command::Intervene(Input::Loss { ppm: 400_000 }));
+    for millis in (0..1_500).step_by(50) {
+        go_to(&mut session, Time(millis * 1_000 + 1));
+        for size in [LAPTOP, Point::new(360.0, 320.0)] {
+            let picture = describe::picture_with(&session, &pointing(&session), Figures::ALL, size);
+            let stated = premise(&picture);
+            assert!(stated.starts_with("40 % ") && stated.ends_with("lost"), "{millis}: {stated}");
+        }
+    }
 }

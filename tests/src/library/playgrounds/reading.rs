@@ -60,6 +60,31 @@ fn a_text_stays_until_it_can_have_been_read() {
 
 #[test]
 #[cfg(not(feature = "selection"))]
+fn a_sentence_that_is_no_longer_true_reads_as_past_and_gives_way() {
+    let mut outdated_frames = 0;
+    for (protocol, node) in [("election", NodeId(4)), ("raft", LEADER), ("swim", LEADER)] {
+        let mut session = playing_after(protocol, Time(100_000), Input::Crash { node });
+        let (mut follower, mut display) = (Follower::default(), DisplayState::default());
+        let mut is_outdated = false;
+        for _ in 0..(60_000.0 / FRAME_MS) as u32 {
+            session.tick(FRAME_MS);
+            let told = follower.follow(&mut session, &mut display).expect("it has a playground");
+            is_outdated = told.situation.as_ref().is_some_and(|shown| {
+                let is_true = told.sentences.contains(shown);
+                assert_ne!(is_true, shown.text.starts_with("Earlier: "), "{}", shown.text);
+                !is_true
+            });
+            outdated_frames += usize::from(is_outdated);
+        }
+        assert!(!is_outdated, "{protocol}");
+        session.apply(Command::Pause).expect("it can pause");
+        assert!(follower.is_due(&session), "{protocol}: a pause shows what is true");
+    }
+    assert!(outdated_frames > 0);
+}
+
+#[test]
+#[cfg(not(feature = "selection"))]
 fn a_reason_in_the_journal_stays_although_the_reader_acts() {
     let mut session = open(&library_scenario("raft", SCENE).expect("it is in the library"));
     session.apply(Command::Play).expect("it can play");

@@ -228,6 +228,8 @@ pub struct Statement {
     pub headings: [String; 2],
     /// What it states.
     pub text: String,
+    /// The same in a few words, if it is a fault.
+    pub short: String,
     /// When the settings of its kind last changed.
     pub since: Time,
 }

@@ -106,6 +106,8 @@ journal-node-is-cut-off = { $request } But a partition keeps the request from { 
 # An answer that names its own node.
 journal-result = The client is told: { $answer }.
 journal-answer = { $node } answers: { $answer }.
+# A sentence that has stopped being true while it is being read.
+journal-earlier = Earlier: { $sentence }
 
 # The steps of a hint that are still to do.
 step-crash = Crash { $node }.

@@ -38,6 +38,8 @@ pub struct Follower {
     journal: Journal,
     reading: Reading,
     seen: Seen,
+    /// Whether it played then. A run that goes quiet can pause without a new revision.
+    is_playing: bool,
     answer: Option<String>,
     earlier_chart: Option<Bars>,
 }
@@ -72,6 +74,7 @@ impl Follower {
         if !is_same_run {
             self.searched_until = 0;
         }
+        self.is_playing = session.playback().playing();
         let Some(mut narration) = narration_of(session, display.selected) else {
             display.set_remark(session.timeline(), None);
             return None;
@@ -142,7 +145,9 @@ impl Follower {
     /// Whether a text may come or go now, although nothing has happened in the run.
     #[must_use]
     pub fn is_due(&self, session: &Session) -> bool {
-        self.reading.changes_between(self.seen.played_seconds, session.playback().played_seconds())
+        let playback = session.playback();
+        self.is_playing != playback.playing()
+            || self.reading.changes_between(self.seen.played_seconds, playback.played_seconds())
     }
 
     /// A sentence for the reader's last request, if neither a message nor a new decision shows

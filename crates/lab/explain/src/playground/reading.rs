@@ -1,9 +1,11 @@
 //! What the reader is shown, and for how long. A text that appears while the run plays stays until
-//! it can have been read, and the run does not wait for that.
+//! it can have been read, and the run does not wait for that. One that is no longer true by then
+//! says that it is about the past.
 
 use super::journal::JournalLine;
 use super::narration::Narration;
 use super::sentence_row::SentenceRow;
+use super::wording::common;
 use faultline_kernel::playground::{Claim, Tone};
 use faultline_picture::{Moment, count_words};
 
@@ -47,6 +49,20 @@ fn reading_seconds(text: &str) -> f64 {
 impl Shown {
     fn new(sentence: SentenceRow, is_situation: bool, now: f64) -> Self {
         Self { read_at: now + reading_seconds(&sentence.text), sentence, is_situation }
+    }
+
+    /// The sentence as it is among the `true_ones`, or else as one about the past. A line of the
+    /// journal and a violation report what has happened, which stays true.
+    fn among(&mut self, true_ones: &[SentenceRow]) -> SentenceRow {
+        if self.is_situation && self.sentence.tone != Tone::Broken {
+            let Some(present) = true_ones.iter().find(|it| it.id == self.sentence.id) else {
+                let text =
+                    common("journal-earlier", &[("sentence", self.sentence.text.as_str().into())]);
+                return SentenceRow { text, is_outdated: true, ..self.sentence.clone() };
+            };
+            self.sentence = present.clone();
+        }
+        self.sentence.clone()
     }
 
     /// While the run plays, a line has only its headline.
@@ -144,17 +160,8 @@ impl Reading {
             };
             self.reason = resting.map(|line| (line.event, now + seconds(line)));
         }
-        let shown = |shown: &Option<Shown>| {
-            let Shown { sentence, is_situation, .. } = shown.as_ref()?;
-            let present = narration.sentences.iter().find(|it| it.id == sentence.id);
-            Some(match present {
-                _ if !is_situation || sentence.tone == Tone::Broken => sentence.clone(),
-                Some(present) => present.clone(),
-                None => SentenceRow { is_outdated: true, ..sentence.clone() },
-            })
-        };
-        (narration.explanation, narration.situation) =
-            (shown(&self.subtitle), shown(&self.situation));
+        narration.explanation = self.subtitle.as_mut().map(|it| it.among(&narration.sentences));
+        narration.situation = self.situation.as_mut().map(|it| it.among(&narration.sentences));
         narration.line_with_reason = self.reason.map(|(event, _)| event);
     }
 

@@ -32,7 +32,7 @@ pub struct SentenceRow {
     pub event: Option<u32>,
     /// What it asserts.
     pub claims: Vec<Claim>,
-    /// Whether it is no longer true, and is only shown until it can have been read.
+    /// Whether it is no longer true, as its text then says. It stays until it can have been read.
     pub is_outdated: bool,
     /// The events that it reports, or else the latest that has to do with it.
     pub(super) events: Vec<u32>,

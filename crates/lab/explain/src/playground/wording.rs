@@ -36,6 +36,11 @@ pub(super) fn message(play: &ScenarioRun, id: &str, phrase: &Phrase) -> Option<S
         .or_else(|| words::say_from(&COMMON, id, &arguments))
 }
 
+/// A message that all playgrounds share.
+pub(super) fn common(id: &str, arguments: &[(&str, TextArgument)]) -> String {
+    words::say_from(&COMMON, id, arguments).unwrap_or_default()
+}
+
 /// A list as a sentence has it, so a long one is shortened or counted.
 pub(super) fn list_text(play: &ScenarioRun, list: Phrase) -> String {
     argument(play, &Argument::Phrase(list)).shown().to_owned()
@@ -92,5 +97,5 @@ fn short_list(items: &[String]) -> String {
     }
     let (first, others) = items.split_at(LISTED_OF_MANY);
     let arguments = [("first", first.join(", ").into()), ("count", others.len().into())];
-    words::say_from(&COMMON, "list-of-many", &arguments).unwrap_or_default()
+    common("list-of-many", &arguments)
 }

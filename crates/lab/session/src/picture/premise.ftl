@@ -12,6 +12,10 @@ premise-loss = { $scope ->
     [both] { $value } % of the messages between { $from } and { $to } are lost
    *[other] { $value } % of all messages are lost
 }
+    .short = { $scope ->
+        [all] { $value } % lost
+       *[other] { $value } % lost on some links
+    }
 premise-duplication = { $scope ->
     [node] { $value } % of the messages to and from { $node } arrive twice
     [groups] { $value } % of the messages between the groups ({ $groups }) arrive twice
@@ -19,6 +23,10 @@ premise-duplication = { $scope ->
     [both] { $value } % of the messages between { $from } and { $to } arrive twice
    *[other] { $value } % of all messages arrive twice
 }
+    .short = { $scope ->
+        [all] { $value } % duplicated
+       *[other] { $value } % duplicated on some links
+    }
 premise-latency = { $scope ->
     [node] messages to and from { $node } take { $value }
     [groups] messages between the groups ({ $groups }) take { $value }

@@ -60,7 +60,8 @@ fn say(id: &str, arguments: &[(&str, TextArgument)]) -> String {
 }
 
 fn statement(id: &'static str, kind: Kind, text: String) -> Statement {
-    Statement { id, kind, headings: Default::default(), text, since: Time::ZERO }
+    let (headings, short) = Default::default();
+    Statement { id, kind, headings, text, short, since: Time::ZERO }
 }
 
 /// The broken rules, then the knobs that the scenario names, in its order.
@@ -76,6 +77,7 @@ fn of_knobs(play: &ScenarioRun, scenario: &Scenario) -> Vec<Statement> {
         kind: Kind::BrokenRule,
         headings: headings(knob).map(|id| say(id, &[])),
         text: knob_text(play, scenario, knob),
+        short: String::new(),
         since: Time::ZERO,
     });
     let named = scenario.staging.premise().iter();
@@ -197,7 +199,11 @@ impl Settings {
         let said = |kind, id: &'static str, value: String, scope: Option<&MessageScope>| {
             let mut arguments = scope_arguments(play.names(), scope);
             arguments.push(("value", value.into()));
-            statement(id.trim_start_matches("premise-"), kind, say(id, &arguments))
+            let short = say(&[id, "-short"].concat(), &arguments);
+            Statement {
+                short,
+                ..statement(id.trim_start_matches("premise-"), kind, say(id, &arguments))
+            }
         };
         let time = |id, times: &SpanRange, scope: Option<&MessageScope>| {
             said(Kind::Setting, id, range(times.min, times.max), scope)

@@ -94,11 +94,11 @@ mod tests {
             while session.work(1_000) {}
             describe::sentence(session).expect("something happened").text
         };
-        let leads = run_until(&mut session, "one node is leader");
+        let leads = run_until(&mut session, "one node has the role “leader”");
         assert!(leads.contains("becomes the leader"), "{leads}");
         let there = session.timeline().moment();
         session.apply(Command::Start).expect("it is there");
-        run_until(&mut session, "one node is leader");
+        run_until(&mut session, "one node has the role “leader”");
         assert_eq!(session.timeline().moment(), there, "also where the run was played before");
         run_until(&mut session, "“Election safety” is violated");
         assert!(session.timeline().notice().is_some_and(|text| text.starts_with("Not until")));

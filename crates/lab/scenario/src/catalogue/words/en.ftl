@@ -236,8 +236,8 @@ request-field-transfer = server
 
 story-begins = The story is about to begin.
 fact-roles = { $count ->
-    [one] one node is { $role }
-   *[other] { $count } nodes are { $role }
+    [one] one node has the role “{ $role }”
+   *[other] { $count } nodes have the role “{ $role }”
 }
 fact-violated = “{ $property }” is violated
 fact-waits = a client has waited { $time } for an answer
