@@ -47,10 +47,16 @@ for (const [width, height] of [[1280, 800], ...atNight([360, 740])]) {
     await why.locator(".cause-chain").getByText(/Proposer B has to propose blue/).waitFor();
     await user.press("Show in Sequence");
     await why.getByRole("button", { name: "Show in Sequence", pressed: true }).waitFor();
+    const note = user.page.locator(".picture").getByText(/the causes/);
+    await note.waitFor();
+    await why.getByText("The causes are marked").waitFor({ state: "attached" });
+    await user.page.getByRole("row", { name: /^.*Promise.* cause$/i }).first()
+      .waitFor({ state: "attached" });
     // The step points at the proposer, and the next events happen at the acceptors.
     await user.seekUntil(() => line.filter({ hasText: "accept v, and save" }).count(), "l");
     await why.getByRole("button", { name: "Close" }).click();
     await why.waitFor({ state: "detached" });
+    await note.waitFor({ state: "detached" });
     assert.deepEqual(user.pageErrors, []);
   });
 }

@@ -256,7 +256,7 @@ impl LabHandle {
         follower.follow(&mut run.session, &mut run.display)
     }
 
-    /// Shows another view of the protocol. Like the next two, it does not change the run.
+    /// Shows another view of the protocol. Like the next three, it does not change the run.
     pub(crate) fn set_view(&self, id: &str) {
         self.0.has_change.set(true);
         self.session_mut().set_view(id);
@@ -265,6 +265,11 @@ impl LabHandle {
     /// Tells the views which node is selected.
     pub(crate) fn select(&self, node: Option<NodeId>) {
         self.0.run.borrow_mut().select(node);
+    }
+
+    /// Tells the views which events are causes. Returns whether that has changed.
+    pub(crate) fn mark_causes(&self, events: Vec<u32>) -> bool {
+        self.0.run.borrow_mut().mark_causes(events)
     }
 
     /// Puts a node at a place, or with `None` where the layout has it.

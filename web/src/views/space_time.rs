@@ -78,7 +78,8 @@ pub(super) fn SpaceTimeView(props: &LowerViewProps) -> Html {
         Some(span) => (zoom_for(span, RECORDING_ZOOM_MAX), RECORDING_ZOOM_MAX),
         None => (*of_run, ZOOM_MAX),
     };
-    let zoom = chosen.unwrap_or(first).min(zoom_max);
+    let (causes, since_causes) = marked_causes(&props.lab);
+    let zoom = chosen.unwrap_or(first.max(zoom_for(since_causes, zoom_max))).min(zoom_max);
     let pointed = use_state_eq(|| None::<PointedEvent>);
     let dragged_from = use_memo((), |()| Cell::new(None));
     let clicked = use_memo((), |()| Cell::new(None));
@@ -93,7 +94,8 @@ pub(super) fn SpaceTimeView(props: &LowerViewProps) -> Html {
     if let Some(Selection::Node(node)) = props.selection {
         diagram.selected = Some(node);
     }
-    diagram.causes = pointed.as_ref().map(|it| it.causes.clone()).unwrap_or_default();
+    let class = classes!("lower-view", "space-time", (!causes.is_empty()).then_some("has-causes"));
+    diagram.causes = pointed.as_ref().map_or(causes, |it| it.causes.clone());
     let annotations = props.lab.read(|session| lower_views::annotations(session, &diagram));
     let surface = Rc::new(Surface {
         props: props.clone(),
@@ -117,7 +119,7 @@ pub(super) fn SpaceTimeView(props: &LowerViewProps) -> Html {
         }
     };
     html! {
-        <section class="lower-view space-time" aria-label={words::plain("page-space-time")}>
+        <section {class} aria-label={words::plain("page-space-time")}>
             <div class="surface" ref={element} aria-hidden="true" onpointerdown={on(Surface::press)}
                 onpointermove={on(Surface::move_to)} onpointerup={on(Surface::release)}
                 onpointercancel={on(Surface::release)} onclick={move |_| target.click()}
@@ -134,6 +136,17 @@ pub(super) fn SpaceTimeView(props: &LowerViewProps) -> Html {
             </div>
         </section>
     }
+}
+
+/// The causes that *Why?* marks, and how long ago the first of them was.
+fn marked_causes(lab: &LabHandle) -> (Vec<u32>, Span) {
+    lab.read_displayed(|session, display| {
+        let (log, now) =
+            (session.timeline().branch_run().play.run.log(), session.timeline().moment());
+        let first = display.causes.first().and_then(|event| log.get(*event));
+        let since = first.map_or(now.time, |record| record.time.min(now.time));
+        (display.causes.clone(), now.time.since(since))
+    })
 }
 
 /// How much time the diagram shows when it is zoomed out so often.

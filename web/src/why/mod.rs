@@ -42,9 +42,12 @@ pub(crate) struct Props {
     pub(crate) send: Callback<UserAction>,
 }
 
-/// The function of the chunk.
+/// The functions of the chunk.
 pub(crate) struct WhyChunk {
     pub(crate) view: fn(Props) -> Html,
+    /// Marks the causes in the view *Sequence*, or none if the panel is closed. Returns whether the
+    /// stage has to be drawn again.
+    pub(crate) mark_causes: fn(&LabHandle, Option<Props>) -> bool,
 }
 
 static PANEL: WhyChunk = WhyChunk {
@@ -53,6 +56,9 @@ static PANEL: WhyChunk = WhyChunk {
         // The subject can change while the run stands still, so it is read with the page.
         let subject = std::rc::Rc::new(subject::of(&page));
         html! { <WhyPanel {page} {subject} /> }
+    },
+    mark_causes: |lab, page| {
+        lab.mark_causes(page.as_ref().map(subject::causes).unwrap_or_default())
     },
 };
 

@@ -121,15 +121,20 @@ pub(super) fn WhyPanel(PanelProps { page, subject }: &PanelProps) -> Html {
     }
 }
 
-/// Shows the view *Sequence* on the stage, or the usual picture again.
+/// Shows the view *Sequence* on the stage, where the causes are marked, or the usual picture again.
 fn view_sequence_link(Props { lab, lower_view, send, .. }: &Props) -> Html {
     let is_shown = view_menu::shows_sequence(lab, *lower_view);
     let (lab, send) = (lab.clone(), send.clone());
     let onclick = move |_: MouseEvent| view_menu::show_sequence(&lab, &send, !is_shown);
     html! {
-        <button type="button" class="why-link" aria-pressed={is_shown.to_string()} {onclick}>
-            { words::plain("page-why-sequence") }
-        </button>
+        <>
+            <button type="button" class="why-link" aria-pressed={is_shown.to_string()} {onclick}>
+                { words::plain("page-why-sequence") }
+            </button>
+            <span class="visually-hidden" aria-live="polite">
+                { is_shown.then(|| words::plain("page-why-marked")) }
+            </span>
+        </>
     }
 }
 

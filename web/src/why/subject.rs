@@ -5,6 +5,7 @@ use crate::actions::user_actions::{Selection, Topic};
 use crate::base::words;
 use crate::playground::following;
 use crate::stage::facts;
+use crate::stage::handling::view_menu;
 use faultline_explain::data_centres;
 use faultline_explain::why::{self, Algorithm, Asks, Subject};
 use faultline_session::{DisplayState, Session};
@@ -26,6 +27,15 @@ pub(super) fn of(page: &Props) -> Subject {
         Topic::Card(card) | Topic::Verdict(card, None) => of_card(session, display, *card),
         Topic::Kept(subject) => Subject::clone(subject),
     })
+}
+
+/// The causes that the stage marks. Only the view *Sequence* can.
+pub(super) fn causes(page: &Props) -> Vec<u32> {
+    if !view_menu::shows_sequence(&page.lab, page.lower_view) {
+        return Vec::new();
+    }
+    let explanation = of(page).explanation;
+    page.lab.read(|session| why::causes(session, &explanation))
 }
 
 /// A card that tells of an event is about that, except for a client, which waits for its answer.

@@ -5,6 +5,7 @@ page-why-cause = { $statement } Why?
 page-why-effect = { $statement } What follows from that?
 page-why-wait = { $statement } Why is there no answer?
 page-why-sequence = Show in Sequence
+page-why-marked = The causes are marked in the view Sequence.
 page-why-how = How it came to this
 page-why-nothing = Nothing has happened yet. Play the run, or make something happen.
 page-why-diagram = A sequence diagram with lanes for { $nodes }. The list of causes describes it.

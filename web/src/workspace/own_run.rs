@@ -52,12 +52,13 @@ impl Workspace {
             }
         } else if is_wanted && !std::mem::replace(&mut self.visits.shown.own_run.is_requested, true)
         {
-            let (link, run) = (self.link.clone(), lab.number());
+            let (link, run, lab) = (self.link.clone(), lab.number(), lab.clone());
             spawn_local(async move {
                 let is_loaded = playground::load(&lab).await;
                 link.send_message(if is_loaded { Msg::PartLoaded } else { Msg::NoPlayground(run) });
             });
         }
+        self.mark_causes(&lab, chrome);
     }
 
     fn needed_extent(&self, lab: &LabHandle) -> Option<Extent> {

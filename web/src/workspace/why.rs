@@ -22,8 +22,21 @@ impl Workspace {
 
     /// The panel, if it is open.
     pub(super) fn view_why(&self, lab: &LabHandle, chrome: Chrome) -> Option<Html> {
-        let (chunk, visit) = (why_panel::loaded()?, self.visit());
-        Some((chunk.view)(Props {
+        Some((why_panel::loaded()?.view)(self.why_props(lab, chrome)?))
+    }
+
+    /// Lets the stage mark the causes for as long as the panel is open.
+    pub(super) fn mark_causes(&mut self, lab: &LabHandle, chrome: Chrome) {
+        if let Some(chunk) = why_panel::loaded()
+            && (chunk.mark_causes)(lab, self.why_props(lab, chrome))
+        {
+            self.request_frame();
+        }
+    }
+
+    fn why_props(&self, lab: &LabHandle, chrome: Chrome) -> Option<Props> {
+        let visit = self.visit();
+        Some(Props {
             question: visit.why.clone()?,
             lab: lab.clone(),
             view_version: self.view_version,
@@ -32,6 +45,6 @@ impl Workspace {
             has_views: chrome.inspection >= Inspection::State,
             lower_view: visit.view,
             send: self.send.clone(),
-        }))
+        })
     }
 }

@@ -1,6 +1,7 @@
 //! *Why?* draws what led to an event, and names the line of pseudocode that it applied.
 
 mod diagrams;
+mod in_sequence;
 mod pseudocode;
 mod reasons;
 mod subjects;

@@ -7,7 +7,7 @@ use faultline_session::{DisplayState, Session};
 pub(crate) struct OpenRun {
     pub(super) session: Session,
     pub(super) display: DisplayState,
-    /// How often the selection has changed.
+    /// How often the selection or the marked causes have changed.
     selections: u64,
 }
 
@@ -29,6 +29,14 @@ impl OpenRun {
         let node = node.filter(|node| node.index() < self.session.timeline().nodes());
         self.selections += u64::from(node != self.display.selected);
         self.display.selected = node;
+    }
+
+    /// Marks these events as causes. Returns whether others were marked before.
+    pub(super) fn mark_causes(&mut self, events: Vec<u32>) -> bool {
+        let has_changed = events != self.display.causes;
+        self.selections += u64::from(has_changed);
+        self.display.causes = events;
+        has_changed
     }
 
     /// A number that grows when the session or the selection has changed.

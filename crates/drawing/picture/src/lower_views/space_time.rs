@@ -204,6 +204,7 @@ impl Layout<'_> {
         let canvas = drawing.begin(Role::Causes, Id::None);
         for arrow in run.arrows.iter().filter(|it| causes.contains(&it.event)) {
             canvas.path(self.ends(arrow), Paint::line(Colour::Glow, 9.0));
+            canvas.path(self.ends(arrow), Paint::line(Colour::Ink, 2.5));
         }
         for mark in run.marks.iter().filter(|it| causes.contains(&it.event)) {
             canvas.path([self.at(mark.node, mark.time); 2], Paint::line(Colour::Glow, 18.0));

@@ -2,15 +2,18 @@
 
 use super::band::Band;
 use super::labels::Line;
-use super::{Arrow, At, End, Fault, FaultKind};
+use super::{Arrow, At, End, Fault, FaultKind, Sequence};
 use crate::base::canvas::{Align, Canvas};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
-use crate::base::shapes::{Colour, Paint, Subject};
+use crate::base::shapes::{Colour, Mark, Paint, Shape, Subject};
 use crate::signs::{self, LOSS_RADIUS, LanePartition};
 
 const THIN: f32 = 1.5;
 const BOLD: f32 = 2.6;
+/// The widths of the glow behind a cause, and of an arrow that recedes.
+const GLOW: f32 = 8.0;
+const RECEDING: f32 = 1.0;
 /// How far a message from a node to itself rises above the lane.
 const LOOP_HEIGHT: f32 = 16.0;
 /// How far before the lane of its receiver a message ends that has not arrived.
@@ -22,7 +25,7 @@ const SIGN_SIZE: f32 = 14.0;
 
 /// Draws the arrows, the latest first, and returns their lines.
 pub(super) fn draw(canvas: &mut Canvas, band: &Band<'_>) -> Vec<Line> {
-    let mut lines = Vec::new();
+    let (mut lines, mut glows, first) = (Vec::new(), Vec::new(), canvas.picture.marks.len());
     for (index, arrow) in band.sequence.arrows.iter().enumerate().rev() {
         let [start, mut tip] = route(band, arrow, index);
         if tip.x <= band.area.left + 1.0 || start.x >= band.area.right {
@@ -38,7 +41,10 @@ pub(super) fn draw(canvas: &mut Canvas, band: &Band<'_>) -> Vec<Line> {
         if arrow.from == arrow.to {
             points.insert(1, points[0].towards(points[1], 0.5) - Point::new(0.0, LOOP_HEIGHT));
         }
-        let paint = Paint::line(arrow.colour, if arrow.is_bold { BOLD } else { THIN });
+        if band.sequence.is_cause(arrow.event) {
+            glows.push(Shape::Path(points.clone(), Paint::line(Colour::Glow, GLOW)));
+        }
+        let paint = Paint::line(band.sequence.colour_of_arrow(arrow), width(band.sequence, arrow));
         let paint = paint.dashed_if(!matches!(arrow.end, End::Delivered(_)));
         band.sequence.begin_mark(canvas, arrow);
         if tip.x > band.area.right {
@@ -52,7 +58,20 @@ pub(super) fn draw(canvas: &mut Canvas, band: &Band<'_>) -> Vec<Line> {
         }
         lines.extend(points.windows(2).map(|piece| (Some(index), [piece[0], piece[1]])));
     }
+    if !glows.is_empty() {
+        canvas.picture.marks.insert(first, Mark::new(Subject::Figure, glows));
+    }
     lines
+}
+
+fn width(sequence: &Sequence, arrow: &Arrow) -> f32 {
+    if sequence.recedes(arrow.event) {
+        RECEDING
+    } else if arrow.is_bold || sequence.is_cause(arrow.event) {
+        BOLD
+    } else {
+        THIN
+    }
 }
 
 /// A lost message ends at the wall that stops it, or else before the lane of its receiver.

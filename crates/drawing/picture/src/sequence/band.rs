@@ -160,17 +160,18 @@ impl Band<'_> {
         ends: [f32; 2],
     ) -> Option<(&'b Bar, Rect)> {
         let ([left, right], y) = (self.clipped(ends)?, self.y(bar.lane));
+        let colour = self.sequence.colour_of_bar(bar);
         canvas.begin(bar.subject);
         if bar.text.is_empty() {
-            canvas.path([Point::new(left, y), Point::new(right, y)], Paint::line(bar.colour, 2.6));
+            canvas.path([Point::new(left, y), Point::new(right, y)], Paint::line(colour, 2.6));
             return None;
         }
         let rect = Rect { left, top: y - HEIGHT / 2.0, right, bottom: y + HEIGHT / 2.0 };
         // A request is dashed while its client waits.
         let is_open = bar.end.is_none() && self.sequence.lanes[bar.lane].node.is_none();
         canvas.boxed(rect, 5.0, Paint::area(Colour::Paper));
-        canvas.boxed(rect, 5.0, Paint::faint(bar.colour));
-        canvas.boxed(rect, 5.0, Paint::line(bar.colour, 1.2).dashed_if(is_open));
+        canvas.boxed(rect, 5.0, Paint::faint(colour));
+        canvas.boxed(rect, 5.0, Paint::line(colour, 1.2).dashed_if(is_open));
         Some((bar, rect))
     }
 
@@ -188,12 +189,13 @@ impl Band<'_> {
             let is_cut = self.cuts(rect.corners()[0], Point::new(rect.left, rect.top));
             return canvas.picture.left_out.extend((!is_cut).then(|| bar.text.clone()));
         };
+        let colour = self.sequence.colour_of_bar(bar);
         canvas.begin(bar.subject);
         if lines.iter().any(|(_, [from, to])| place.is_crossed(*from, *to)) {
             canvas.boxed(place, 0.0, Paint::area(Colour::Paper));
-            canvas.boxed(place, 0.0, Paint::faint(bar.colour));
+            canvas.boxed(place, 0.0, Paint::faint(colour));
         }
-        let ink = if bar.colour == Colour::Quiet { Colour::Soft } else { bar.colour };
+        let ink = if colour == Colour::Quiet { Colour::Soft } else { colour };
         canvas.text(place.centre(), Align::Middle, &bar.text, self.style.bold(), ink);
     }
 
@@ -204,8 +206,12 @@ impl Band<'_> {
             let left = self.x(*position);
             if left >= self.area.left && left + set.size.x <= self.area.right {
                 let subject = self.sequence.subject_of_lane(*lane);
+                let start = Point::new(left, self.y(*lane));
+                // A fault may be why something did not happen, so it never recedes.
+                let event = self.sequence.events.get(&set.at);
+                let is_fault = event.is_some_and(|event| event.kind == EventKind::Fault);
                 canvas.begin(if set.tag.is_main { Subject::Pointer } else { subject });
-                set.draw(canvas, Point::new(left, self.y(*lane)));
+                set.draw(canvas, start, self.sequence.recedes(set.at.1) && !is_fault);
             } else if (self.area.left..self.area.right).contains(&left) {
                 canvas.picture.left_out.push(set.tag.text.clone());
             }

@@ -63,9 +63,10 @@ impl Columns {
             let latest = lane.map(|lane| lanes[lane].clone()).unwrap_or_default();
             let column = match (arrow, &event.kind) {
                 (Some(arrow), _) => {
+                    // In the column of an action, a late reply would seem to have led to it.
                     let meets = !latest.senders.is_empty()
                         && !latest.senders.contains(&arrow.from)
-                        && !(latest.has_acted && (acts || !arrow.is_reply));
+                        && !latest.has_acted;
                     let after = floor.max(self.of_event(arrow.start)) + 1;
                     after.max(latest.column + usize::from(!meets))
                 }

@@ -108,7 +108,9 @@ impl Bundle {
             Some((rect, arrow)) => {
                 let arrow = arrow.map_or(first, |index| &band.sequence.arrows[index]);
                 band.sequence.begin_mark(canvas, arrow);
-                self.write_at(canvas, rect, first.colour);
+                let mut all = self.arrows.iter().map(|index| &band.sequence.arrows[*index]);
+                let cause = all.find(|arrow| band.sequence.is_cause(arrow.event));
+                self.write_at(canvas, rect, band.sequence.colour_of_arrow(cause.unwrap_or(first)));
             }
             None => canvas.picture.left_out.push(first.label.clone()),
         }

@@ -1,4 +1,5 @@
-//! The diagram as a view: it grows with the run, and the stage shows its latest part.
+//! The diagram as a view: it grows with the run, and the stage shows its latest part. If a
+//! marked cause is not in that part, the stage shows only the causes.
 
 use super::band::{self, Band};
 use super::positions::{INSET, Style};
@@ -12,6 +13,7 @@ use crate::figure::{Drawn, FigureStage};
 use crate::graph::arrangement::{Arrangement, NodeShape};
 use crate::input::shown_run::ShownRun;
 use faultline_kernel::{Span, Time};
+use std::cell::Cell;
 
 /// The distance between lanes: the least, the least with several bands, and the most.
 const PITCH_MIN: f32 = 24.0;
@@ -20,10 +22,12 @@ const PITCH_MAX: f32 = 110.0;
 /// The space above and below the lanes of nodes, and for a footnote.
 const EDGE: f32 = 18.0;
 const FOOTNOTE: f32 = 18.0;
+/// The size of the sign before the words about earlier events.
+const SIGN: f32 = 13.0;
 const BANDS_MAX: u8 = 3;
 /// The space around the name of a node.
 const NAME_PADDING: Point = Point::new(7.0, 3.0);
-/// How many rows the table has: the latest.
+/// How many of the latest rows the table has. It also has all causes.
 const ROWS_MAX: usize = 60;
 
 impl Drawn for Sequence {
@@ -46,30 +50,29 @@ impl Drawn for Sequence {
         }
         let style = if area.size().x < NARROW { Style::TIGHT } else { Style::WIDE };
         let names = Names::of(self, style, area.size().x);
+        // A stage that is too low for a line above the lanes has only the one below them.
+        let has_top_line = self.height_min(run) + FOOTNOTE <= area.size().y;
         let lanes = Rect {
+            top: area.top + if has_top_line { FOOTNOTE } else { 0.0 },
             left: area.left + names.width + 2.0 * NAME_PADDING.x + 8.0,
             bottom: area.bottom - FOOTNOTE,
             ..area
         };
-        let mut drawn = self.draw_latest(style, &names, area.left + 2.0, lanes);
+        let footnote = Point::new(area.left + 2.0, area.bottom - FOOTNOTE / 2.0);
+        let top_line = Point::new(footnote.x, area.top + FOOTNOTE / 2.0 - 1.0);
+        let earlier = if has_top_line { top_line } else { footnote };
+        let (mut drawn, hides_cause) = self.draw_latest(style, &names, earlier, lanes);
+        let alone = hides_cause.then(|| self.only_causes()).flatten();
+        if let Some(alone) = &alone {
+            drawn = alone.draw_latest(Style::TIGHT, &names, earlier, lanes).0;
+        }
         canvas.picture.marks.append(&mut drawn.picture.marks);
         canvas.picture.left_out.append(&mut drawn.picture.left_out);
         canvas.taken.append(&mut drawn.taken);
         canvas.lines.append(&mut drawn.lines);
         canvas.nodes.append(&mut drawn.nodes);
         canvas.picture.has_lanes = true;
-        if let Some(text) =
-            self.footnotes.first().filter(|it| Font::SMALL.width(it) <= area.size().x)
-        {
-            let start = Point::new(area.left + 2.0, area.bottom - FOOTNOTE / 2.0);
-            canvas.begin(Subject::Legend);
-            canvas.text(start, Align::Left, text, Font::SMALL, Colour::Soft);
-            canvas.taken.push(Rect {
-                top: lanes.bottom,
-                right: start.x + Font::SMALL.width(text),
-                ..area
-            });
-        }
+        alone.as_ref().unwrap_or(self).write_footnote(canvas, footnote, area);
         let outline = |id| canvas.node(id).map(|node| node.outline).unwrap_or_default();
         let outlines = run.scene.nodes.iter().map(|node| outline(node.id)).collect();
         let nodes = Arrangement { shape: NodeShape::Disc(4.0), outlines, area };
@@ -104,17 +107,30 @@ impl Drawn for Sequence {
                 ("fate", fate.to_owned().into()),
                 ("time", time_words(time).into()),
             ];
-            rows.push((arrow.start, Some(arrow.from), run.shared("picture-arrow", &arguments)));
+            let at = (arrow.start.0, arrow.event);
+            rows.push((at, Some(arrow.from), run.shared("picture-arrow", &arguments)));
         }
         rows.retain(|(.., text)| !text.is_empty());
         rows.sort_by_key(|(at, ..)| *at);
         let name =
             |lane: Option<usize>| lane.map(|it| self.lanes[it].name.clone()).unwrap_or_default();
         let earlier = rows.len().saturating_sub(ROWS_MAX);
-        let rows = rows.into_iter().skip(earlier);
-        let rows = rows.map(|((time, _), lane, text)| vec![time_words(time), name(lane), text]);
+        let label = self.causes.as_ref().map(|causes| &causes.label);
+        let row = |cells: [String; 3], is_marked: bool| {
+            let mark = label.map(|label| if is_marked { label.clone() } else { String::new() });
+            cells.into_iter().chain(mark).collect()
+        };
         let headings = ["picture-time", "picture-where", "picture-what-happened"];
-        std::iter::once(headings.map(|id| run.plain(id)).into()).chain(rows).collect()
+        let mut table = vec![row(headings.map(|id| run.plain(id)), true)];
+        if earlier > 0 || self.lacks_start {
+            table.push(row([String::new(), String::new(), self.earlier.clone()], false));
+        }
+        for (index, ((time, event), lane, text)) in rows.into_iter().enumerate() {
+            if index >= earlier || self.is_cause(event) {
+                table.push(row([time_words(time), name(lane), text], self.is_cause(event)));
+            }
+        }
+        table
     }
 }
 
@@ -125,8 +141,17 @@ impl Sequence {
         (height / PITCH_MIN) as usize
     }
 
-    /// The latest bands that the area has space for. A single one moves along with the run.
-    fn draw_latest(&self, style: Style, names: &Names, left: f32, area: Rect) -> Canvas {
+    /// The latest bands that the area has space for. A single one moves along with the run. The
+    /// words about events before them begin at `earlier`. Also returns whether a cause is among
+    /// those events.
+    fn draw_latest(
+        &self,
+        style: Style,
+        names: &Names,
+        earlier: Point,
+        area: Rect,
+    ) -> (Canvas, bool) {
+        let (left, hides_cause) = (earlier.x, Cell::new(false));
         let Point { x: width, y: space } = area.size();
         let share = |count: u8| (space + BAND_GAP) / f32::from(count) - BAND_GAP;
         let fits = |count: &u8| band::heights(self, PITCH_OF_BANDS, EDGE).1 <= share(*count);
@@ -136,29 +161,61 @@ impl Sequence {
         let pitch =
             ((share(count) - band::heights(self, 0.0, EDGE).1) / gaps).min(PITCH_MAX).floor();
         let (heights, height) = band::heights(self, pitch, EDGE);
-        with_space_for_labels(self, style, (width, count > 1), &|positions, bundles| {
-            let (mut canvas, mut crowded) = (Canvas::default(), Vec::new());
-            let used = ((positions.length - 2.0 * INSET) / width).ceil().max(1.0);
-            let start = match count {
-                1 => positions.length - width,
-                _ => (used - f32::from(count)) * width,
-            };
-            for index in (0..count).filter(|index| f32::from(*index) < used) {
-                let above = f32::from(index) * (share(count) + BAND_GAP);
-                let top = area.top + above + (share(count) - height) / 2.0;
-                let area = Rect { top, bottom: top + height, ..area };
-                let (from, heights) = (start.max(0.0) + f32::from(index) * width, &heights[..]);
-                let band = Band { sequence: self, positions, style, area, from, pitch, heights };
-                crowded.extend(band.draw(&mut canvas, bundles));
-                if index > 0 {
-                    band.write_continued(&mut canvas, left);
+        let canvas =
+            with_space_for_labels(self, style, (width, count > 1), &|positions, bundles| {
+                let (mut canvas, mut crowded) = (Canvas::default(), Vec::new());
+                let used = ((positions.length - 2.0 * INSET) / width).ceil().max(1.0);
+                let start = match count {
+                    1 => positions.length - width,
+                    _ => (used - f32::from(count)) * width,
+                };
+                if start > 0.0 || self.lacks_start {
+                    self.write_earlier(&mut canvas, earlier, count > 1);
                 }
-                for lane in 0..self.lanes.len() {
-                    self.draw_head(&mut canvas, names, lane, Point::new(left, band.y(lane)));
+                if self.cause_events().any(|at| positions.left(at) < start) {
+                    hides_cause.set(true);
                 }
-            }
-            (canvas, crowded)
-        })
+                for index in (0..count).filter(|index| f32::from(*index) < used) {
+                    let above = f32::from(index) * (share(count) + BAND_GAP);
+                    let top = area.top + above + (share(count) - height) / 2.0;
+                    let area = Rect { top, bottom: top + height, ..area };
+                    let (from, heights) = (start.max(0.0) + f32::from(index) * width, &heights[..]);
+                    let band =
+                        Band { sequence: self, positions, style, area, from, pitch, heights };
+                    crowded.extend(band.draw(&mut canvas, bundles));
+                    if index > 0 {
+                        band.write_continued(&mut canvas, left);
+                    }
+                    for lane in 0..self.lanes.len() {
+                        self.draw_head(&mut canvas, names, lane, Point::new(left, band.y(lane)));
+                    }
+                }
+                (canvas, crowded)
+            });
+        (canvas, hides_cause.get())
+    }
+
+    /// Says that the run began before the first band: above it, or to the left of a single one.
+    fn write_earlier(&self, canvas: &mut Canvas, start: Point, is_above: bool) {
+        let sign = if is_above { icondata_lu::LuChevronsUp } else { icondata_lu::LuChevronsLeft };
+        let size = Font::SMALL.measure(&self.earlier) + Point::new(SIGN + 3.0, 0.0);
+        let words = start + Point::new(SIGN + 3.0, 0.0);
+        canvas.begin(Subject::Legend);
+        canvas.sign(start + Point::new(SIGN / 2.0, 0.0), SIGN, sign.data, Colour::Soft);
+        canvas.text(words, Align::Left, &self.earlier, Font::SMALL, Colour::Soft);
+        canvas.taken.push(Rect::at(start - Point::new(0.0, size.y / 2.0), size));
+    }
+
+    /// What is said about the causes comes before any other footnote.
+    fn write_footnote(&self, canvas: &mut Canvas, start: Point, area: Rect) {
+        let note = self.causes.as_ref().map(|causes| &causes.note);
+        let Some(text) = note.or(self.footnotes.first()) else { return };
+        let width = Font::SMALL.width(text);
+        if width <= area.size().x && canvas.is_free(Rect::of(start).grown(1.0)) {
+            canvas.begin(Subject::Legend);
+            canvas.text(start, Align::Left, text, Font::SMALL, Colour::Soft);
+            canvas.taken.push(Rect { top: area.bottom - FOOTNOTE, right: start.x + width, ..area });
+        }
     }
 
     /// In the first band, the name of a node stands for it: a step outlines it, and it has a menu.

@@ -7,6 +7,7 @@
 
 mod arrows;
 mod band;
+mod causes;
 mod columns;
 mod cut;
 mod labels;
@@ -15,6 +16,7 @@ mod positions;
 mod sheet;
 mod tags;
 
+pub use causes::Causes;
 pub use tags::{Tag, TagLook};
 
 use crate::base::canvas::Canvas;
@@ -33,7 +35,7 @@ pub type At = (Time, u32);
 
 /// What a sequence diagram shows. Whatever refers to a time before its first event begins at the
 /// left edge.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct Sequence {
     /// The lanes from top to bottom. Those of clients come first.
     pub lanes: Vec<Lane>,
@@ -51,11 +53,18 @@ pub struct Sequence {
     pub footnotes: Vec<String>,
     /// The word above a band that continues another.
     pub continued: String,
+    /// What the view says above its lanes if the start of the run is out of sight.
+    pub earlier: String,
+    /// Whether the run has events before the first of these.
+    pub lacks_start: bool,
+    /// The events that stand out.
+    pub causes: Option<Causes>,
     /// How long a message takes on average. Events that are nearer in time may share a column.
     pub latency: Span,
 }
 
 /// The lane of a node, or one for the requests of clients.
+#[derive(Clone)]
 pub struct Lane {
     /// Its node.
     pub node: Option<NodeId>,
@@ -64,6 +73,7 @@ pub struct Lane {
 }
 
 /// Something that has a place in the diagram.
+#[derive(Clone)]
 pub struct Event {
     /// The index of its lane, unless it concerns all nodes.
     pub lane: Option<usize>,
@@ -87,6 +97,7 @@ pub enum EventKind {
 }
 
 /// A message.
+#[derive(Clone)]
 pub struct Arrow {
     /// The event in which it was sent, or in which the network copied it.
     pub event: u32,
@@ -120,6 +131,7 @@ pub enum End {
 }
 
 /// Something that lasts on a lane.
+#[derive(Clone)]
 pub struct Bar {
     /// The index of the lane.
     pub lane: usize,
@@ -138,6 +150,7 @@ pub struct Bar {
 }
 
 /// A line that divides the events of each node into earlier and later ones.
+#[derive(Clone)]
 pub struct Cut {
     /// The first event after it on each lane, by the index of the lane.
     pub crossings: BTreeMap<usize, At>,
@@ -146,6 +159,7 @@ pub struct Cut {
 }
 
 /// A fault, for as long as it lasts.
+#[derive(Clone)]
 pub struct Fault {
     /// What it is.
     pub kind: FaultKind,
@@ -158,6 +172,7 @@ pub struct Fault {
 }
 
 /// The kinds of faults.
+#[derive(Clone)]
 pub enum FaultKind {
     /// The node of this lane does not run.
     Outage(usize),

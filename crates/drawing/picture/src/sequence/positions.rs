@@ -289,7 +289,7 @@ fn contents<'a>(
         column.lanes.push(lane);
         let long = event.tags.iter().filter(|tag| tag.text.len() > 3).count();
         let widths = [style.tag_width, (width / float(long.max(1))).min(2.0 * style.label_width)];
-        let set = event.tags.iter().map(|tag| tag.set(style.font_size, widths));
+        let set = event.tags.iter().map(|tag| tag.set(at, style.font_size, widths));
         items.extend(set.map(|tag| ((at, 1), lane, Item::Tag(tag))));
     }
     for (index, bar) in sequence.bars.iter().enumerate() {
@@ -298,7 +298,7 @@ fn contents<'a>(
         items.push(((bar.start, 3), bar.lane, Item::Begin(index, words)));
         let Some(end) = bar.end else { continue };
         let rank = (end, if end == bar.start { 4 } else { 2 });
-        let outcome = bar.outcome.iter().map(|tag| tag.set(style.font_size, [width; 2]));
+        let outcome = bar.outcome.iter().map(|tag| tag.set(end, style.font_size, [width; 2]));
         items.extend(outcome.map(|tag| (rank, bar.lane, Item::Tag(tag))));
         // A bar ends before the sign of the crash that ends it.
         let is_fault = sequence.events.get(&end).is_some_and(|it| it.kind == EventKind::Fault);

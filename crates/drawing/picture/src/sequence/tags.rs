@@ -1,5 +1,6 @@
 //! The few words on a lane that say what its node has done or become.
 
+use super::At;
 use crate::base::canvas::{Align, Canvas};
 use crate::base::font::Font;
 use crate::base::geometry::{Point, Rect, float};
@@ -48,6 +49,8 @@ pub enum TagLook {
 /// A tag whose words are broken into lines.
 pub(super) struct SetTag<'a> {
     pub(super) tag: &'a Tag,
+    /// The event that it is about.
+    pub(super) at: At,
     lines: Vec<String>,
     font: Font,
     pub(super) size: Point,
@@ -70,12 +73,13 @@ impl Tag {
     }
 
     /// It is no wider than `width_max`, and wider than `width` only for a long word.
-    pub(super) fn set(&self, size: f32, [width, width_max]: [f32; 2]) -> SetTag<'_> {
+    pub(super) fn set(&self, at: At, size: f32, [width, width_max]: [f32; 2]) -> SetTag<'_> {
         let font = Font { size, is_bold: self.is_main || self.look != TagLook::Remark };
         let edges = self.indent() + PADDING;
         let lines = even_lines(font, &self.text, [width, width_max - edges]);
         let height = HEIGHT.max(float(lines.len()) * font.line_height() + 4.0);
-        SetTag { tag: self, size: Point::new(font.widest(&lines) + edges, height), lines, font }
+        let size = Point::new(font.widest(&lines) + edges, height);
+        SetTag { tag: self, at, size, lines, font }
     }
 }
 
@@ -93,11 +97,16 @@ pub(super) fn even_lines(font: Font, text: &str, [width, width_max]: [f32; 2]) -
 }
 
 impl SetTag<'_> {
-    /// Draws it from the middle of its left end.
-    pub(super) fn draw(&self, canvas: &mut Canvas, start: Point) {
-        let Tag { colour, look, is_main, .. } = *self.tag;
+    /// Draws it from the middle of its left end. One that `recedes` is grey, and never filled.
+    pub(super) fn draw(&self, canvas: &mut Canvas, start: Point, recedes: bool) {
+        let Tag { look, is_main, .. } = *self.tag;
+        let colour = if recedes { Colour::Quiet } else { self.tag.colour };
         let rect = Rect::at(start - Point::new(0.0, self.size.y / 2.0), self.size);
         let (paint, ink) = match look {
+            TagLook::Settled | TagLook::Stored if recedes => {
+                (Paint::outline(colour, 1.0), Colour::Soft)
+            }
+            _ if recedes => (Paint::area(Colour::Paper), Colour::Soft),
             TagLook::Settled => (Paint::area(colour), Colour::Paper),
             TagLook::Stored => (Paint::outline(colour, 1.3), colour),
             _ if colour == Colour::Soft => (Paint::area(Colour::Paper), Colour::Ink),

@@ -98,6 +98,26 @@ pub fn sequence_diagram(
     }
 }
 
+/// The events of that diagram, the earliest first, for the view *Sequence* to mark. There are none
+/// if no message led to what is explained.
+#[must_use]
+pub fn causes(session: &Session, explanation: &Explanation) -> Vec<u32> {
+    let past = past_of(session, explanation);
+    let chosen = Selection::of(&past, explanation);
+    if chosen.messages.is_empty() {
+        return Vec::new();
+    }
+    let mut events = events_of(&past, &chosen);
+    events.extend(events.clone().into_iter().map(|event| past.handler(event)));
+    // A copy that the network has made begins in an event of its own.
+    let endings = chosen.messages.iter().filter_map(|message| message.ending);
+    let starts = endings.filter_map(|ending| past.record(ending).caused_by());
+    events.extend(starts.filter(|start| past.is(*start, EventKind::Duplicate)));
+    events.sort_unstable();
+    events.dedup();
+    events
+}
+
 /// A handler has one tag, with the label of the first of its events that is added. A message is
 /// shown by its arrow, and an event at no node by a line below the lanes.
 fn add_tag(

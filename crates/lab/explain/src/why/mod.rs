@@ -16,7 +16,7 @@ pub use algorithm::{
     has_algorithm, rule_of,
 };
 pub(crate) use applied_rules::applied_rules;
-pub use diagram::{SequenceDiagram, sequence_diagram};
+pub use diagram::{SequenceDiagram, causes, sequence_diagram};
 pub use rewording::with_wording;
 pub use subject::{Asks, Subject, step_has_causes};
 

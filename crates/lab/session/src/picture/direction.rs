@@ -60,6 +60,8 @@ pub struct Direction<'a> {
     selected: Option<NodeId>,
     /// What the playground points at.
     remark: Option<&'a Remark>,
+    /// The events that a sequence diagram marks, the earliest first.
+    pub(super) causes: &'a [u32],
     /// The time after which a panel of a strip shows the messages.
     panel_since: Option<Time>,
     /// The parts that are hidden, in place of those that the story hides now.
@@ -79,6 +81,7 @@ impl<'a> Direction<'a> {
             view,
             selected: None,
             remark: None,
+            causes: &[],
             panel_since: None,
             hiding: None,
         }
@@ -270,6 +273,11 @@ impl<'a> Direction<'a> {
     /// The same for a reader who has selected this node, and whose playground points at this.
     pub fn with_reader(self, selected: Option<NodeId>, remark: Option<&'a Remark>) -> Self {
         Self { selected, remark: remark.filter(|_| self.position().is_none()), ..self }
+    }
+
+    /// The same with these events marked as causes.
+    pub(crate) fn with_causes(self, causes: &'a [u32]) -> Self {
+        Self { causes, ..self }
     }
 
     /// What the picture has to show and to stress: for the step or else the sentence, and of the

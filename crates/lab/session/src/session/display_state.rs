@@ -15,6 +15,8 @@ pub struct DisplayState {
     /// In such a run, the events with which the reader's actions begin that it opened with. The
     /// reader has made them before a reload.
     pub earlier_own_events: Vec<u32>,
+    /// The events that the view *Sequence* marks as causes, the earliest first.
+    pub causes: Vec<u32>,
     /// What the playground points at, and the moment at which it does.
     remark: Option<(RemarkedMoment, Remark)>,
 }

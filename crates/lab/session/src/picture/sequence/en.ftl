@@ -15,6 +15,11 @@ why-restarts = restarts
 why-resumes = resumes
 why-stores = stores { $entries }
 why-continued = continued:
+why-earlier = Earlier events are not shown.
+why-causes-bold = The bold arrows are the causes.
+why-causes-alone = Only the causes are shown.
+# The heading of a column of the table for screen readers, and its entry for each cause.
+why-cause = cause
 why-no-routine = Routine messages, such as heartbeats, are left out.
 why-gaps = Events are left out at { $sign }, because the run is too long to draw in full.
 why-cut-short = The diagram ends early, at { $seconds } s, because it has no space for more.

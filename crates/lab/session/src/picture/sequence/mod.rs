@@ -19,7 +19,7 @@ use super::{Direction, premise};
 use crate::run::scenario_run::{ScenarioRun, mean_latency};
 use faultline_kernel::illustration::{Figure, FigurePlace, Lanes, Phrase, Tint};
 use faultline_kernel::{NodeId, Time};
-use faultline_picture::sequence::{EventKind, Lane, Sequence};
+use faultline_picture::sequence::{Causes, EventKind, Lane, Sequence};
 use faultline_picture::{Drawn, Hidden, Point, Scene, ShownRun};
 use faultline_scenario::{Scenario, words};
 use faultline_sim::{Input, Party};
@@ -108,14 +108,18 @@ fn read(
     past.is_by_steps = reader.play.is_recording();
     let (whole, usual) = (past.end, SequenceKeys::default());
     let keys = past.pseudocode.map_or(&usual, |code| &code.sequence);
-    let traffic = Traffic::of(&past, direction, from, keep);
+    let mut traffic = Traffic::of(&past, direction, from, keep);
+    let causes = &direction.causes[..direction.causes.partition_point(|event| *event < whole)];
+    let ends = causes.first().zip(causes.last()).map(|(first, last)| [*first, *last]);
+    let far_ends = ends.filter(|[first, _]| *first < traffic.events.start);
+    if let Some(ends) = far_ends {
+        traffic = Traffic::of_causes(&past, direction, ends);
+    }
     past.end = traffic.events.end;
     let lanes = lane_data::of(reader, keys);
     let reading = Reading { past, run, direction, keys, traffic, lanes };
 
-    let latency = mean_latency(reader.play.network());
-    let mut sequence =
-        Sequence { latency, continued: say("why-continued", &[]), ..Sequence::default() };
+    let mut sequence = reading.empty_sequence(causes);
     let requests = reading.add_client_lanes(&mut sequence, matches!(keep, Keep::Latest(_)));
     let nodes = reading.nodes();
     let lane = |node: &NodeId| Lane { node: Some(*node), name: reader.play.names().of(*node) };
@@ -148,10 +152,28 @@ fn read(
         say(id, &[moment])
     };
     sequence.footnotes.extend(end.map(cut_short));
-    sequence
+    far_ends.and_then(|_| sequence.only_causes()).unwrap_or(sequence)
 }
 
 impl Reading<'_> {
+    /// A diagram without lanes, which marks these events.
+    fn empty_sequence(&self, causes: &[u32]) -> Sequence {
+        let causes = (!causes.is_empty()).then(|| Causes {
+            events: causes.iter().copied().collect(),
+            note: say("why-causes-bold", &[]),
+            note_alone: say("why-causes-alone", &[]),
+            label: say("why-cause", &[]),
+        });
+        Sequence {
+            latency: mean_latency(self.past.play.network()),
+            continued: say("why-continued", &[]),
+            earlier: say("why-earlier", &[]),
+            lacks_start: self.traffic.lacks_start,
+            causes,
+            ..Sequence::default()
+        }
+    }
+
     /// The parts that are hidden of what happens in an event.
     fn hidden(&self, event: u32) -> Hidden<'_> {
         self.direction.hidden_at(self.past.record(event).time)

@@ -1,6 +1,7 @@
 //! Reads the log once, and chooses the messages and the handlers that a diagram shows.
 //!
-//! A routine message is left out, unless the story names it or something comes of it.
+//! A routine message is left out, unless the story names it, it is a marked cause, or something
+//! comes of it.
 
 use super::past::Past;
 use super::pseudocode::has;
@@ -59,6 +60,8 @@ pub(super) struct Traffic {
     /// How many decisions these have that only repeat earlier ones, if that is all they leave out.
     pub(super) folded: usize,
     pub(super) lacks_routine: bool,
+    /// Whether there was no space for the first events.
+    pub(super) lacks_start: bool,
     /// The handlers with a note that is on the timeline, an answer or a violation.
     marked: BTreeSet<u32>,
     /// The handlers with any note that is no detail.
@@ -87,8 +90,24 @@ impl Traffic {
         traffic.choose(past, direction);
         traffic.shorten(past, direction, keep);
         if traffic.events.start > first {
-            traffic.from = past.record(traffic.events.start).time;
+            (traffic.from, traffic.lacks_start) = (past.record(traffic.events.start).time, true);
         }
+        traffic
+    }
+
+    /// Only the marked causes, from the `first` to the `last`, and the decisions between them.
+    pub(super) fn of_causes(
+        past: &Past<'_>,
+        direction: Direction<'_>,
+        [first, last]: [u32; 2],
+    ) -> Self {
+        let events = past.log.step_begin(first)..past.log.step_end(last).min(past.end);
+        let from = past.record(first).time;
+        let mut traffic = Self { events: events.clone(), from, ..Self::default() };
+        traffic.scan(past, events);
+        traffic.choose(past, direction);
+        traffic.messages.retain(|it| it.is_drawn && direction.causes.contains(&it.event));
+        traffic.handlers.retain(|it| direction.causes.contains(it) || traffic.marked.contains(it));
         traffic
     }
 
@@ -162,8 +181,10 @@ impl Traffic {
             let (kind, handler) = (past.message_kind(send), past.handler(send));
             let sending = (past.record(send).time, way);
             let count = counts.entry(sending).or_default();
-            let is_named =
-                named.contains(&index) || event != send || handled.contains(&(sending, *count));
+            let is_named = named.contains(&index)
+                || event != send
+                || handled.contains(&(sending, *count))
+                || direction.causes.contains(&event);
             *count = count.saturating_add(u16::from(event == send));
             let is_unanswered = kind.exchange_role == ExchangeRole::Request
                 && alarms.contains(&handler)
@@ -193,7 +214,8 @@ impl Traffic {
             // What a node tells itself takes no time, and its tags show the result.
             let is_shown = message.way[0] != message.way[1]
                 && message.way.iter().all(has_lane)
-                && !hidden.has_message(past.message_kind(send));
+                && (!hidden.has_message(past.message_kind(send))
+                    || direction.causes.contains(&message.event));
             message.is_drawn = matters && is_shown;
             self.lacks_routine |= is_shown && !matters && self.events.contains(&send);
             // A reply is not drawn without its request.

@@ -121,12 +121,13 @@ pub fn explanation(session: &Session, display: &DisplayState) -> Option<Explanat
     told.or_else(|| Some(Explanation::new(vec![display.selected_in(timeline)?], Vec::new())))
 }
 
-/// What directs the picture, with the selected node and the playground's remark.
+/// What directs the picture, with the selected node, the playground's remark and the causes.
 pub fn direction<'a>(session: &'a Session, display: &'a DisplayState) -> Direction<'a> {
     let story = session.story();
     // The playground may be talking about something else than the author.
     let remark = display.remark(session.timeline()).filter(|_| !story.shows_mistake());
-    story.direction().with_reader(display.selected_in(session.timeline()), remark)
+    let selected = display.selected_in(session.timeline());
+    story.direction().with_reader(selected, remark).with_causes(&display.causes)
 }
 
 /// The id and the name of each picture that the protocol has, the usual one first. Empty if it
