@@ -295,7 +295,7 @@ test("a phone's row of tools has its words before the stage is touched", async (
   const { page } = await openMonitoredPage(t, browser, [site], options);
   await holdChunk(page, "stage_handling");
   await page.goto(`${site}?autoplay=0#p=raft&scene=sandbox`);
-  assert.equal(await page.locator(".more-buttons > summary").innerText(), "More");
+  assert.equal(await page.locator(".more-buttons > summary").innerText(), "Actions");
 });
 
 test("on a phone the picture comes first, and the menu has the rest of the header", async (t) => {

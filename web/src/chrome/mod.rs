@@ -29,6 +29,8 @@ pub(crate) struct RunFacts {
     pub(crate) is_example: bool,
     /// Whether its story has set the reader a task or a move.
     pub(crate) has_task: bool,
+    /// Whether that may be done with a partition.
+    pub(crate) task_cuts: bool,
     /// Whether messages wait until the reader delivers them.
     pub(crate) has_inboxes: bool,
     /// Whether the reader of a story has asked for its tools.
@@ -122,6 +124,8 @@ pub(crate) struct Chrome {
     /// Whether the stage has the whole page, because the guide does not fit beside it.
     pub(crate) hides_guide: bool,
     pub(crate) has_toolbar: bool,
+    /// Whether *Partition* is offered. A tour's task gets no other tool: a click does the rest.
+    pub(crate) has_partition: bool,
     /// Whether the reader can choose a moment. Otherwise the keys of playback turn the pages.
     pub(crate) has_timeline: bool,
     pub(crate) inspection: Inspection,
@@ -244,6 +248,7 @@ pub(crate) fn chrome(
         shows_run: mode.question().is_none() && (!is_in_text || run.is_example),
         hides_guide: stage == Staged::Comparison && size == SizeClass::Narrow,
         has_toolbar,
+        has_partition: has_toolbar || may.change && run.task_cuts,
         has_timeline,
         inspection: match guide {
             Guide::Welcome => Inspection::Nothing,

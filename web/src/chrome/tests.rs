@@ -13,6 +13,7 @@ const STORY: RunFacts = RunFacts {
     is_in_playground: false,
     is_example: false,
     has_task: false,
+    task_cuts: false,
     has_inboxes: false,
     is_unfolded: false,
 };
@@ -186,8 +187,9 @@ fn a_comparison_hides_the_guide_only_where_both_do_not_fit() {
 
 /// Each state that a run can be in while its mode stays.
 fn states(run: RunFacts) -> impl Iterator<Item = RunFacts> {
-    (0..8).map(move |bits| RunFacts {
+    (0..16).map(move |bits| RunFacts {
         has_task: bits & 1 != 0,
+        task_cuts: bits & 9 == 9,
         has_inboxes: bits & 2 != 0,
         is_unfolded: bits & 4 != 0,
         ..run
@@ -261,6 +263,10 @@ fn a_tour_has_tools_only_on_request_and_nothing_but_its_moves_during_a_task() {
     for run in states(STORY) {
         let chrome = on_page(&TOUR, run);
         assert_eq!(chrome.has_toolbar, run.is_unfolded && !run.has_task);
+        assert_eq!(
+            chrome.has_partition,
+            if run.has_task { run.task_cuts } else { run.is_unfolded }
+        );
         assert_eq!([chrome.tabs.is_empty(), !chrome.can_unfold], [run.has_task; 2]);
         let chosen = Sheet { choice: TabChoice::Open(Tab::Setup), ..Sheet::default() };
         assert_eq!(chosen.tab(chrome), (!run.has_task).then_some(Tab::Setup));

@@ -169,7 +169,7 @@ pub(super) fn view_buttons(lab: &LabHandle, send: &Callback<UserAction>) -> Html
     let Some((narration, _)) = following::shown(lab) else { return Html::default() };
     let buttons =
         |skipped| narration.buttons.iter().skip(skipped).map(|it| view_button(lab, send, it));
-    let more = words::plain("page-actions-more");
+    let more = words::plain("page-playground-actions");
     html! {
         <div class="playground-buttons" data-count={narration.buttons.len().to_string()}
             role="group" aria-label={words::plain("page-playground-buttons")}>

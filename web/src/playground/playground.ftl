@@ -4,6 +4,7 @@ page-playground-going-on = What is going on
 page-playground-journal = What happened
 page-playground-repeats = ({ $count } more like this)
 page-playground-buttons = Make something happen
+page-playground-actions = Actions
 page-playground-goals = Try next
 page-playground-not-counted = A course counts these goals only in a fresh playground.
 page-playground-from = From “{ $title }”

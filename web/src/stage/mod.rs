@@ -73,7 +73,7 @@ impl Props {
 
     /// Whether the row of tools is shown. A recording has only its views there.
     fn has_tools_row(&self) -> bool {
-        self.chrome.grid.has_tools && (self.chrome.has_toolbar || self.chrome.has_timeline)
+        self.chrome.grid.has_tools && (self.chrome.has_partition || self.chrome.has_timeline)
     }
 }
 

@@ -30,12 +30,17 @@ pub(super) fn view(props: &Props, slots: &Slots) -> Html {
             <div class="tools">
                 if props.chrome.has_toolbar {
                     <div class="action-slot">{ actions }</div>
+                }
+                if props.chrome.has_partition {
                     { tool(Tool::Cut, Icon::Cut, "page-tool-cut") }
+                }
+                if props.chrome.has_toolbar {
                     { tool(Tool::Crash, Icon::Crash, "page-tool-crash") }
                     { button(if any_cut { "tool heal" } else { "tool heal unneeded" }, Icon::Heal,
                         words::plain("page-tool-heal"), "page-hint-heal", None, heal) }
                 }
-                <div class="view-slot" ref={slots.view_menu.clone()}></div>
+                <div class="view-slot" ref={slots.view_menu.clone()}
+                    hidden={!props.chrome.has_toolbar && !props.chrome.has_timeline}></div>
             </div>
         </div>
     }

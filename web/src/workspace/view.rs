@@ -83,7 +83,7 @@ impl Workspace {
             Some(_) => "tab",
             None if !chrome.tells_story || visit.sheet.is_unfolded => "resting",
             // These need the tools.
-            None if chrome.has_toolbar && (visit.tool.is_some() || visit.facts().has_task) => {
+            None if chrome.has_partition && (visit.tool.is_some() || visit.facts().has_task) => {
                 "task"
             }
             None => "folded",

@@ -128,6 +128,7 @@ impl Visit {
         let read = |fact: fn(&Session) -> bool| self.run.lab().is_some_and(|lab| lab.read(fact));
         RunFacts {
             has_task: read(|session| session.story().sets_task()),
+            task_cuts: read(|session| session.story().task_allows("cut")),
             has_inboxes: read(|session| session.timeline().simulated_network().holding()),
             is_unfolded: self.sheet.is_unfolded,
             kind: self.run.kind(),

@@ -281,7 +281,7 @@ impl HandlingProps {
     }
 
     /// Whether a finger draws without the tool. In a story or a text, a swipe is meant to scroll,
-    /// unless the story asks for a stroke. A figure and a tour have no tool to offer.
+    /// unless the story asks for a stroke. A figure and a tour have no toolbar to offer.
     pub(super) fn finger_draws(&self) -> bool {
         let (stage, allowed) = (&self.stage, &self.stage.allowed);
         let is_figure = allowed.inspection == Inspection::Causes && allowed.permits.is_some();

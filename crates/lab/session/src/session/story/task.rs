@@ -176,6 +176,13 @@ impl<'a> Story<'a> {
         self.current_task().is_some() && !self.reader.progress.task_done
     }
 
+    /// Whether that task allows this kind of input.
+    #[must_use]
+    pub fn task_allows(self, kind: &str) -> bool {
+        let allows = |using: &[String]| using.is_empty() || using.iter().any(|it| it == kind);
+        self.sets_task() && self.current_task().is_some_and(|task| allows(&task.definition.using))
+    }
+
     /// The index of the step whose task the reader works on.
     pub(in crate::session) fn step_of_task(self) -> Option<usize> {
         self.current_task().map(|task| task.step)
