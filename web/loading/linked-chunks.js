@@ -17,6 +17,8 @@ let link = loader.link();
 const options = new URLSearchParams(location.search);
 const [isFigure, isEmbedded] =
   ["figure", "embed"].map((name) => /^(1|true|yes)$/.test(options.get(name) ?? ""));
+/** A figure has its own layout for a story. */
+const READER = !isFigure && "story_reader";
 
 /** The id of a script's protocol, read as `crates/lab/script` reads it. @param {string} script */
 function protocolOf(script) {
@@ -64,7 +66,7 @@ const chunksOfAnyChapter = (tour) => ["tour", `tour_${tour.replaceAll("-", "_")}
 async function chunksOfRun() {
   const scene = link.get("scene");
   const { script, format, steps, time, tour } = await loader.record();
-  if (typeof script === "string") return ["player", ...chunksOfScript(script)];
+  if (typeof script === "string") return ["player", READER, ...chunksOfScript(script)];
   const protocol = protocolOf(link.get("p") ?? FIRST);
   const isStart = ["sandbox", "playground", "blank"].includes(scene ?? "");
   // Only a swarm has the key `time`.
@@ -73,6 +75,7 @@ async function chunksOfRun() {
   const isWhole = protocol !== FIRST || !isStart && ![null, "none", firstStory].includes(scene);
   return [
     isPlayground && "playground_panel",
+    !hasNoStory && READER,
     isWhole && "figures",
     isWhole ? protocol : (isStart || isPlayground) && "first_playground",
     ...Array.isArray(tour) ? chunksOfAnyChapter(`${tour[0]}`) : [],
@@ -82,7 +85,7 @@ async function chunksOfRun() {
 async function chunksOfLink() {
   const [[kind, value] = ["", ""]] = link;
   if (kind === "tour") return chunksOfTour(value);
-  if (kind === "script") return ["player", ...chunksOfScript(value)];
+  if (kind === "script") return ["player", READER, ...chunksOfScript(value)];
   return ["s1", "p"].includes(kind) ? chunksOfRun() : [];
 }
 

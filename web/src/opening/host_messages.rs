@@ -2,6 +2,8 @@
 //! program: most pages are not embedded.
 
 use super::frame::{self, Frame};
+use super::host_page::ReceivedRequest;
+use super::host_requests;
 use crate::browser::chunk::chunk;
 use faultline_scenario::EventRow;
 use faultline_session::Session;
@@ -9,30 +11,29 @@ use faultline_wasm::host_message::{HostRequest, MessageToHost, OutgoingMessage};
 use faultline_wasm::host_message_handler as handler;
 use std::pin::Pin;
 use wasm_bindgen::JsValue;
+use yew::Callback;
 
 /// The functions of `faultline_wasm::host_message_handler`, and those of the frame.
 pub(crate) struct HostMessagesChunk {
     pub(crate) is_ours: fn(&JsValue) -> bool,
-    pub(crate) read: fn(&JsValue) -> ReadMessage,
     pub(crate) send: fn(&'static Frame, &OutgoingMessage),
-    pub(crate) carry_out_for_frame: CarryOut,
+    pub(crate) carry_out: CarryOut,
+    pub(crate) refuse: fn(&'static Frame, &JsValue, &str),
     pub(crate) pass_on: fn(&str),
     pub(crate) control: fn(&mut Session, HostRequest) -> MessageToHost,
     pub(crate) event: fn(&EventRow) -> Option<MessageToHost>,
     pub(crate) tick: fn(&Session) -> MessageToHost,
 }
 
-/// See [`frame::carry_out`].
-type CarryOut = fn(&'static Frame, JsValue) -> Pin<Box<dyn Future<Output = bool>>>;
-
-/// The id of a message and its request, or the answer that says what is wrong with it.
-type ReadMessage = Result<(Option<f64>, HostRequest), Box<OutgoingMessage>>;
+/// See [`host_requests::carry_out`].
+type CarryOut =
+    fn(&'static Frame, JsValue, Callback<ReceivedRequest>) -> Pin<Box<dyn Future<Output = ()>>>;
 
 static HOST_MESSAGES: HostMessagesChunk = HostMessagesChunk {
     is_ours: frame::is_ours,
-    read: handler::read,
     send: frame::send,
-    carry_out_for_frame: |frame, message| Box::pin(frame::carry_out(frame, message)),
+    carry_out: |frame, message, page| Box::pin(host_requests::carry_out(frame, message, page)),
+    refuse: host_requests::refuse,
     pass_on: frame::pass_on,
     control: handler::control,
     event: handler::event,

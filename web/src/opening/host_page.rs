@@ -7,11 +7,8 @@
 
 use crate::actions::scenario_request::ScenarioRequest;
 use crate::actions::user_actions::UserAction;
-use crate::browser::clock::end_of_task;
-use crate::browser::page_url::ViewOptions;
 use crate::opening::frame::Frame;
 use crate::opening::host_messages::host_messages;
-use crate::opening::scenario_loading::{LoadOutcome, load_request};
 use crate::state::lab_handle::LabHandle;
 use faultline_session::describe;
 use faultline_wasm::host_message::{HostRequest, MessageToHost, OutgoingMessage};
@@ -156,7 +153,10 @@ fn listen(
         }
         let count = waiting.borrow().len();
         if count == WAITING_MAX {
-            return refuse(frame, &event.data(), "too many messages are waiting");
+            if let Some(messages) = host_messages::loaded() {
+                (messages.refuse)(frame, &event.data(), "too many messages are waiting");
+            }
+            return;
         }
         waiting.borrow_mut().push_back(event.data());
         if count == 0 {
@@ -174,87 +174,11 @@ async fn carry_out(
 ) {
     loop {
         let Some(message) = waiting.borrow().front().cloned() else { return };
-        let messages = host_messages::load().await.then(host_messages::loaded).flatten();
-        let mut ours = messages.filter(|messages| (messages.is_ours)(&message));
-        if let Some(messages) = ours
-            && (messages.carry_out_for_frame)(frame, message.clone()).await
-        {
-            ours = None;
-        }
-        match ours.map(|messages| (messages.read)(&message)) {
-            None => {}
-            Some(Ok((id, request))) => {
-                let request = ReceivedRequest { id, request, is_answered: true, opens_place: None };
-                pass_on(frame, &message, request, &receiver).await;
-            }
-            Some(Err(refusal)) => post(frame, &refusal),
+        if let Some(messages) = host_messages::load().await.then(host_messages::loaded).flatten() {
+            (messages.carry_out)(frame, message, receiver.clone()).await;
         }
         waiting.borrow_mut().pop_front();
     }
-}
-
-/// Loads what a request needs, and passes it on.
-async fn pass_on(
-    frame: &'static Frame,
-    value: &JsValue,
-    mut message: ReceivedRequest,
-    receiver: &Callback<ReceivedRequest>,
-) {
-    let mut scenario = requested_scenario(&message.request);
-    if let Some(scenario) = &mut scenario {
-        scenario.adds_to_history = false;
-        match load_request(scenario, || {}).await {
-            LoadOutcome::Scenario(read) => {
-                if let Err(reason) = &*read {
-                    return refuse(frame, value, reason);
-                }
-                if scenario.course.is_some() || scenario.tour.is_some() {
-                    message.opens_place = Some(UserAction::Open(scenario.clone(), read));
-                }
-            }
-            LoadOutcome::Unavailable => {
-                return refuse(frame, value, "its protocol could not be loaded");
-            }
-            LoadOutcome::Superseded => {
-                return refuse(frame, value, "the user has opened another scenario meanwhile");
-            }
-        }
-    }
-    let emit = |message| receiver.emit(message);
-    let options = requests_of_options(&message.request);
-    emit(message);
-    if scenario.is_some() {
-        // The page shows the run before the next message moves it.
-        end_of_task().await;
-    }
-    for request in options.into_iter().flatten() {
-        emit(ReceivedRequest { id: None, request, is_answered: false, opens_place: None });
-    }
-}
-
-/// What the options `speed`, `t` and `autoplay` of a loaded link ask for. The frame keeps its own
-/// layout.
-fn requests_of_options(request: &HostRequest) -> [Option<HostRequest>; 3] {
-    let query = match request {
-        HostRequest::Load { scenario: None, link: Some(link) } => {
-            link.split('#').next().and_then(|address| Some(address.split_once('?')?.1))
-        }
-        _ => None,
-    };
-    let options = ViewOptions::parse(query.unwrap_or_default(), false);
-    [
-        options.speed.map(|speed| HostRequest::SetSpeed { speed: Some(speed) }),
-        options.at_ms.map(|ms| HostRequest::Seek { time_us: Some(ms as f64 * 1e3), events: None }),
-        options.autoplay.map(|plays| if plays { HostRequest::Play } else { HostRequest::Pause }),
-    ]
-}
-
-/// Answers a message that is not carried out.
-fn refuse(frame: &'static Frame, message: &JsValue, reason: &str) {
-    let read = host_messages::loaded().and_then(|messages| (messages.read)(message).ok());
-    let id = read.and_then(|(id, _)| id);
-    let error = MessageToHost::Error { code: "scenario", message: reason.to_owned() };
-    post(frame, &OutgoingMessage::new(error, id));
 }
 
 fn post(frame: &'static Frame, envelope: &OutgoingMessage) {

@@ -7,6 +7,7 @@ pub(crate) mod frame;
 mod frame_sight;
 pub(crate) mod host_messages;
 pub(crate) mod host_page;
+mod host_requests;
 pub(crate) mod host_results;
 mod host_steps;
 pub(crate) mod link_writing;

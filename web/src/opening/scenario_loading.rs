@@ -42,6 +42,7 @@ pub(crate) struct Loaders {
     pub(crate) diagram: fn() -> Preparing,
     pub(crate) script: LoadScript,
     pub(crate) tour: LoadTour,
+    pub(crate) story: fn() -> Preparing,
     pub(crate) swarm: fn() -> Preparing,
 }
 
@@ -261,7 +262,16 @@ async fn load_source(source: &Source) -> LoadOutcome {
     {
         return LoadOutcome::Unavailable;
     }
-    if scenario.as_ref().is_ok_and(Scenario::is_swarm) && !(loaders().swarm)().await {
+    // A figure has its own layout for a story, and the first screen tells none.
+    let tells_story = *source != Source::FirstScreen && !page_url::view_options().is_figure();
+    let load_page = match &scenario {
+        Ok(it) if it.is_swarm() => Some(loaders().swarm),
+        Ok(it) if tells_story && !it.steps.is_empty() => Some(loaders().story),
+        _ => None,
+    };
+    if let Some(load_page) = load_page
+        && !load_page().await
+    {
         return LoadOutcome::Unavailable;
     }
     LoadOutcome::Scenario(Box::new(scenario))

@@ -7,6 +7,7 @@ use crate::actions::user_actions::{Topic, UserAction};
 use crate::base::node_names::NodeNames;
 use crate::base::words;
 use crate::base::writing_direction::direction_of;
+use crate::browser::chunk::chunk;
 use faultline_scenario::link::library_link;
 use faultline_session::Command;
 use faultline_session::captions::{ReaderState, Telling};
@@ -26,6 +27,15 @@ pub(crate) struct Story<'a> {
     pub(crate) glossary: bool,
     pub(crate) send: &'a Callback<UserAction>,
 }
+
+/// The function of the chunk. The first screen and playgrounds need none of the reader.
+pub(crate) struct StoryChunk {
+    pub(crate) view: fn(Story<'_>) -> Html,
+}
+
+static STORY: StoryChunk = StoryChunk { view: |story| story.view() };
+
+chunk!(story_reader, crate::reader::story::STORY, crate::reader::story::StoryChunk);
 
 impl Story<'_> {
     pub(crate) fn view(self) -> Html {

@@ -3,7 +3,6 @@
 
 pub(crate) mod branch_lanes;
 pub(crate) mod left_branches;
-pub(crate) mod answer;
 pub(crate) mod tabs;
 pub(crate) mod frame_loop;
 pub(crate) mod header;

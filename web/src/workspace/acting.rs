@@ -78,15 +78,6 @@ impl Workspace {
         self.show_dialog(None);
     }
 
-    /// Answers an action that had no effect.
-    pub(super) fn say(&mut self, text: String) {
-        if self.visit().run.lab().is_none() {
-            return self.warn(text);
-        }
-        let answer = &mut self.visits.shown.attention.answer;
-        (answer.number, answer.text) = (crate::state::lab_handle::next_number().into(), text);
-    }
-
     /// Opens a dialog, behind which the run pauses, or closes the open one.
     pub(super) fn show_dialog(&mut self, dialog: Option<Dialog>) {
         let playing = self.visit().run.read(|run| run.playing_command());

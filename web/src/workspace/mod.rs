@@ -2,6 +2,7 @@
 
 mod acting;
 mod allowed;
+mod answer;
 mod arrival;
 mod asking;
 mod changing;
@@ -56,6 +57,7 @@ use crate::widgets::playback_controls::PlaybackRefs;
 use crate::{course, glossary};
 use gloo::events::EventListener;
 use gloo::render::AnimationFrame;
+use gloo::timers::callback::Timeout;
 use overlays::ChunkStatus;
 use reading_position::ReadingPosition;
 use run::Run;
@@ -83,6 +85,8 @@ pub(crate) struct Workspace {
     overlay_status: ChunkStatus,
     address_bar: AddressBar,
     host_page: Option<HostPage>,
+    /// The number of the answer that is shown, and what ends it.
+    answer_timer: Option<(u64, Timeout)>,
     /// The place in a course that was drawn last.
     drawn_place: Option<Rc<course_place::CoursePlace>>,
     /// Where the reader had left the visit that is about to be shown again.
@@ -119,6 +123,8 @@ pub(crate) enum Msg {
     Visibility(bool),
     /// The embedding page has sent a message.
     HostMessage(ReceivedRequest),
+    /// The answer to an action has been shown for long enough.
+    AnswerRead,
     /// The glossary has been fetched.
     GlossaryLoaded,
     /// Dialogs are being loaded, or could not be, or neither.
@@ -148,6 +154,7 @@ impl Component for Workspace {
             overlay_status: ChunkStatus::default(),
             address_bar: AddressBar::new(options.embed, link.callback(|()| Msg::AddressDue)),
             host_page: HostPage::connect(link.callback(Msg::HostMessage), send.clone()),
+            answer_timer: None,
             drawn_place: None,
             position: None,
             requested_tabs: [false; 3],
@@ -189,6 +196,7 @@ impl Component for Workspace {
                 return false;
             }
             Msg::UserAction(action) => self.handle(action),
+            Msg::AnswerRead => self.visits.shown.attention.answer.text.clear(),
             Msg::GlossaryLoaded => self.glossary = true,
             Msg::OverlayStatus(status) => self.show_chunk_status(status),
             Msg::NoPlayground(run) if run == self.visit().run.number() => {
@@ -211,6 +219,7 @@ impl Component for Workspace {
 
     fn rendered(&mut self, _: &Context<Self>, first: bool) {
         self.name_tab();
+        self.time_answer();
         self.load_open_tab();
         if let Some(position) = self.position.take() {
             position.restore();

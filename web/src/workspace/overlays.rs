@@ -10,7 +10,6 @@ use crate::dialog::dialogs;
 use crate::dialog::run_overlays::OverlayProps;
 use crate::opening::banners::{loading_banner, not_loaded_banner, opening_banner};
 use crate::state::lab_handle::LabHandle;
-use crate::widgets::answer::Answer;
 use crate::widgets::shared_widgets::banner;
 use faultline_session::describe;
 use yew::prelude::*;
@@ -54,7 +53,7 @@ impl Workspace {
                 { banner(send, visit.attention.banner.as_deref()) }
                 { opening_banner(&self.opening, send) }
                 { self.view_overlay_status() }
-                <Answer answer={visit.attention.answer.clone()} />
+                { self.view_answer() }
                 <div aria-live="polite" ref={self.hint_slot.clone()}></div>
             </div>
         }

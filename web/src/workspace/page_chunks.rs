@@ -17,6 +17,7 @@ use crate::own_diagram::{self, diagram_editor};
 use crate::panel::change::{self, change_report};
 use crate::panel::run_data::run_data;
 use crate::panel::settings::settings;
+use crate::reader::story::story_reader;
 use crate::stage::handling::stage_handling;
 use crate::state::lab_handle::LabHandle;
 use crate::views::lower_view::{LowerViewProps, lower_view};
@@ -107,13 +108,16 @@ impl PageChunk {
 }
 
 impl Workspace {
-    /// Loads the handling of the stage a while after the page is built, for the address, for screen
-    /// readers and for a reader who goes offline. If that fails, it is tried again when it is
-    /// needed.
+    /// Loads the handling of the stage and the reader of stories a while after the page is built,
+    /// for the address, for screen readers and for a reader who goes offline. If that fails, it is
+    /// tried again when it is needed.
     pub(super) fn load_handling_later(&self) {
         let loaded = self.link.callback(|()| Msg::PartLoaded);
         let task = async move {
             if !PageChunk::StageHandling.is_loaded() && PageChunk::StageHandling.load().await {
+                loaded.emit(());
+            }
+            if story_reader::loaded().is_none() && story_reader::load().await {
                 loaded.emit(());
             }
         };

@@ -14,6 +14,7 @@ use crate::browser::page_url::{self, ViewOptions};
 use crate::browser::theme::Theme;
 use crate::opening::scenario_loading::{LoadOutcome, Loaders, load_request, loading_sentence};
 use crate::opening::warnings::invalid_options_text;
+use crate::reader::story::story_reader;
 use crate::{code, course, language, own_diagram, script_editor, swarm, tour};
 use faultline_scenario::link;
 use std::cell::Cell;
@@ -25,6 +26,7 @@ static LOADERS: Loaders = Loaders {
     diagram: own_diagram::load,
     script: script_editor::load,
     tour: tour::load,
+    story: || Box::pin(story_reader::load()),
     swarm: swarm::load,
 };
 

@@ -12,7 +12,8 @@ use crate::chrome::{self, Chrome, Guide, Side, Staged, offers_playground};
 use crate::concepts::PlaceParts;
 use crate::figure::figure_view;
 use crate::panel::run_data::run_data;
-use crate::reader::{announcer, story::Story};
+use crate::reader::announcer;
+use crate::reader::story::{Story, story_reader};
 use crate::stage::Stage;
 use crate::stage::handling::stage_handling;
 use crate::state::lab_handle::LabHandle;
@@ -174,7 +175,7 @@ impl Workspace {
             glossary: self.glossary,
             send: &self.send,
         };
-        Some(story.view())
+        Some(story_reader::loaded().map(|chunk| (chunk.view)(story)).unwrap_or_default())
     }
 
     fn view_run(&self, lab: &LabHandle, chrome: Chrome) -> Html {

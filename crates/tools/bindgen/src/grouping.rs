@@ -15,7 +15,7 @@ const FILE_BYTES: usize = 6_000;
 /// figure with a script, a tour in English or another language, and a shared run. Every single
 /// chunk is a visit too.
 pub(crate) const COMMON_VISITS: [&[&str]; 5] = [
-    &["glossary", "stage_handling", "link_writer"],
+    &["glossary", "stage_handling", "link_writer", "story_reader"],
     &["player", "figure_view", "host_messages"],
     &["tour", "tour_raft", "glossary"],
     &["tour", "tour_raft", "glossary", "languages"],
