@@ -82,7 +82,11 @@ class Walk {
   async visitTabs() {
     await this.pressIfShown(".unfold[aria-expanded=false]");
     const wasOpen = await this.has(".tab-panel");
+    const rowOnPhone = () => this.tab.evaluate(() =>
+      innerWidth < innerHeight && document.querySelector(".tab").getBoundingClientRect().y);
+    const row = await rowOnPhone();
     for (const place of [3, 2, 1]) await this.press(`.tab:nth-child(${place})`, ".tab-panel");
+    assert.equal(await rowOnPhone(), row, `${this.place}: the tabs stay under the finger`);
     await this.pressIfShown(".pull-up");
     await this.pressIfShown(".pull-up");
     if (!wasOpen) await this.press(".tab[aria-expanded=true]");
@@ -106,6 +110,8 @@ class Walk {
 }
 
 async function takeTours(walk) {
+  await walk.open("tour=raft&chapter=5", ".tools > .tool");
+  await walk.press(".tools > .tool", ".tool-hint");
   await walk.open("tour=raft", ".tour-card");
   for (const tour of ["paxos", "gossip"]) {
     await walk.open(`tour=${tour}&chapter=2`, ".tour-card");
@@ -156,8 +162,8 @@ async function readConcepts(walk) {
   await walk.answerQuestion();
   await walk.open("c=name-service&run", ".stage-area");
   await walk.pressIfShown(".unfold[aria-expanded=false]");
-  await walk.press(".tools > .tool", ".request-choice");
-  await walk.press(".tools > .tool[aria-pressed=true]");
+  await walk.press(".tools .tool", ".request-choice");
+  await walk.press(".tool[aria-pressed=true]");
   await walk.visitTabs();
 }
 

@@ -82,6 +82,7 @@ impl Workspace {
             Some(_) if visit.sheet.is_pulled_up => "pulled-up",
             Some(_) if visit.asks_why_in_tab(chrome) => "why",
             Some(_) => "tab",
+            None if chrome.guide == Guide::Tour && visit.facts().has_task => "task",
             None if !chrome.tells_story || visit.sheet.is_unfolded => "resting",
             // These need the tools.
             None if chrome.has_partition && (visit.tool.is_some() || visit.facts().has_task) => {
