@@ -158,6 +158,7 @@ test("another name of a system leads to the story that suits it", async (t) => {
 const NAMED = [
   ["bully", "election", "the-bully"],
   ["the bully algorithm", "election", "the-bully"],
+  ["Bully election", "election", "the-bully"],
   ["3PC", "commit", "three-phases"],
   ["Ricart", "mutex", "delayed-reply"],
   ["Maekawa's algorithm", "mutex", "quorums"],

@@ -6,7 +6,7 @@ use crate::base::words;
 use faultline_concepts::search::{Query, Searchable};
 use faultline_scenario::listings::GROUPS;
 use faultline_scenario::protocol_title;
-use faultline_scenario::sources::library::{aliases, aliases_of};
+use faultline_scenario::sources::library::aliases_of;
 use yew::prelude::*;
 
 /// The result of a search.
@@ -81,10 +81,9 @@ fn find(typed: &str, (pages, words_of_pages): &Listed) -> Vec<System> {
     found
 }
 
-/// The names of its variants find it too, but they name their stories.
+/// The names of its variants are left to their stories.
 fn searchable(&System { id, summary, .. }: &System) -> Searchable {
     let title = protocol_title(id);
     let names = [vec![id, &title], aliases_of(id, None)].concat();
-    let all = aliases(id).join(" ");
-    Searchable::new(&all, &title, words::translated(summary), "").also_called(&names)
+    Searchable::new("", &title, words::translated(summary), "").also_called(&names)
 }

@@ -227,11 +227,12 @@ impl Query {
         it.own_names.contains(&self.whole)
     }
 
-    /// Whether it is such a name, or only has words from the titles.
+    /// Whether it is such a name, or has a word from the titles and the others from their group.
     #[must_use]
     pub fn names(&self, it: &Searchable) -> bool {
         let titles = [&*it.title, &it.other_titles].concat();
-        self.is_name_of(it) || self.count_in(&titles) == self.terms.len().max(1)
+        let has_all = self.count_in(&[&*titles, &it.keywords].concat()) == self.terms.len();
+        self.is_name_of(it) || has_all && self.count_in(&titles) > 0
     }
 
     fn rank_by_terms(&self, all: &[Searchable]) -> Vec<usize> {
