@@ -122,7 +122,7 @@ test("after an update of the site, the editor offers a reload that keeps the tex
 
 test("a title from Share is written into the script, and so outlasts a reload", async (t) => {
   const { page, pageErrors, write, line, text } = await open(t);
-  await write("raft A B C\nB times out");
+  await write("raft A B C\nB times out\n> B leads.");
   const title = async () => (await openShare(page)).getByLabel("Title (optional)");
   await (await title()).pressSequentially("B is first");
   await line("title B is first").waitFor();
@@ -132,6 +132,6 @@ test("a title from Share is written into the script, and so outlasts a reload", 
   assert.equal(await field.inputValue(), "B is first");
   await field.clear();
   await line("title").waitFor({ state: "detached" });
-  assert.equal(await text(), "raft A B C\nB times out");
+  assert.equal(await text(), "raft A B C\nB times out\n> B leads.");
   assert.deepEqual(pageErrors, []);
 });

@@ -1,7 +1,12 @@
-//! The script that cannot be played to its end, for which *Share* offers a link to its text.
+//! What *Share* knows of the editor of scripts: whether it is open, and a text that cannot be
+//! played to its end, to which it offers a link.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
+
+/// Whether the run is that of the editor, which writes a title into its text.
+#[derive(Default)]
+pub(crate) struct IsEdited(pub(crate) Cell<bool>);
 
 /// The text in the editor of scripts, while the run is not all of it. The run's memory has it.
 #[derive(Default)]

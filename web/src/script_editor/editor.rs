@@ -10,7 +10,7 @@ use crate::actions::user_actions::UserAction;
 use crate::base::words;
 use crate::browser::crash_guard::{CrashGuard, has_crashed};
 use crate::browser::page_url;
-use crate::dialog::script_link::Unplayable;
+use crate::dialog::script_link::{IsEdited, Unplayable};
 use crate::opening::local_files;
 use crate::state::lab_handle::LabHandle;
 use crate::widgets::frame_loop::place_playhead;
@@ -150,6 +150,7 @@ impl Component for Editor {
         let receive = ctx.link().callback(|msg: Msg| msg);
         ctx.props().lab.memory::<OpenEditor>().0.replace(Some(receive.clone()));
         let Props { text, lab, .. } = ctx.props();
+        lab.memory::<IsEdited>().0.set(true);
         let is_reloaded = drafts::open_text().is_none();
         let kept_line = drafts::kept_line(text).filter(|_| is_reloaded);
         let (mut draft, written) = (OpenScript::new(text.clone()), written_down::take(lab));

@@ -8,7 +8,6 @@ use crate::actions::user_actions::UserAction;
 use crate::base::words;
 use crate::browser::page_url::share_url;
 use crate::dialog::qr_code::QrCode;
-use faultline_explain::playground::gist::shown_title;
 use faultline_scenario::link;
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
@@ -33,7 +32,7 @@ impl Choices {
         // Among the targets of a tour, the run stands for its current step.
         let at_moment = (subject.targets.len() > 1).then_some(true);
         let title = subject.targets.iter().find_map(|target| match &target.place {
-            Place::Run(run) => Some(shown_title(&run.here).to_owned()),
+            Place::Run(run) => Some(run.own_title()),
             Place::Fragment(_) => None,
         });
         Self { target: 0, at_moment, is_whole: false, title: title.unwrap_or_default() }

@@ -7,12 +7,14 @@ use crate::actions::user_actions::UserAction;
 use crate::base::words;
 use crate::browser::page_url;
 use crate::browser::run_chunks::load_protocol;
+use crate::dialog::script_link::IsEdited;
 use crate::dialog::{close_and, documents, picture_export};
 use crate::figure::footer;
 use crate::opening::banners::not_loaded;
 use crate::playground::{self, following};
 use crate::state::lab_handle::LabHandle;
 use faultline_analysis::swarm::SwarmSession;
+use faultline_explain::playground::gist::shown_title;
 use faultline_lab::drawing::{STAGE_SIZE, Still};
 use faultline_scenario::{Scenario, link};
 use faultline_session::{StoryPhase, saved};
@@ -141,8 +143,20 @@ impl Run {
 
     /// Whether it is the user's own work, to which the user can give a title.
     pub(super) fn takes_title(&self) -> bool {
-        self.opens_at_moment
+        (self.opens_at_moment || self.is_edited())
             && self.lab().is_none_or(|lab| !lab.read(|session| session.timeline().is_prerecorded()))
+    }
+
+    /// The title with which the field for that begins.
+    pub(super) fn own_title(&self) -> String {
+        match self.here.script().filter(|_| self.is_edited()) {
+            Some(text) => faultline_script::title(text).unwrap_or_default(),
+            None => shown_title(&self.here).to_owned(),
+        }
+    }
+
+    fn is_edited(&self) -> bool {
+        self.lab().is_some_and(|lab| lab.memory::<IsEdited>().0.get())
     }
 
     /// Whether its own story has a next step from here.
