@@ -151,8 +151,8 @@ test("a node that is selected can be slow alone", async (t) => {
   await user.page.waitForFunction(
     (input) => input.value === "200", await longest.elementHandle());
   const all = user.page.getByRole("group", { name: "Network" });
-  const usual = all.getByRole("spinbutton", { name: "longest latency of messages" });
-  assert.equal(await usual.inputValue(), "15");
+  const usual = all.getByRole("spinbutton", { name: "shortest latency of messages" });
+  assert.equal(await usual.inputValue(), "5");
   await user.press("Remove these settings");
   await user.button("Remove these settings").waitFor({ state: "hidden" });
   assert.equal(await longest.inputValue(), "15");

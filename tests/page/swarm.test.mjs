@@ -77,6 +77,7 @@ test("a swarm runs with other settings", async (t) => {
   await sites.fill("400");
   await page.keyboard.press("Tab");
   await waitForNodes(page, 400);
+  assert.ok(await sites.isVisible(), "its group stays open");
   await page.goBack();
   await waitForNodes(page, 10_000);
   assert.deepEqual(pageErrors, []);

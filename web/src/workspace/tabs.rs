@@ -78,7 +78,8 @@ impl Workspace {
         let marks = stage_handling::loaded().filter(|_| chrome.tabs.has(Tab::Guarantees));
         let has_violation =
             marks.zip(visit.run.lab()).is_some_and(|(chunk, lab)| (chunk.has_violation)(lab));
-        let (sheet, visit) = (visit.sheet, visit.run.number());
+        // Each change of a swarm's settings makes a visit, which must not take the field away.
+        let (sheet, visit) = (visit.sheet, visit.run.lab().map_or(0, LabHandle::number));
         TabsView { chrome, sheet, open, content, has_violation, visit, send }.view()
     }
 
