@@ -3,21 +3,35 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { button, visit } from "./course-user.mjs";
-import { openMonitoredPage, serveHost, servePage } from "./harness.mjs";
+import { listen, openMonitoredPage, servePage } from "./harness.mjs";
 import { browser } from "./shared-browser.mjs";
 
 const SWARM = "p=rumour&scene=ten-thousand&t=1700000";
-const STORY = "p=raft&scene=leader-cut-off&t=470000";
+const STORY = "p=raft&scene=leader-cut-off";
 const VERDICT = ".story :is(.verdict, .decided):has(b)";
 
 const told = (scope) => scope.locator(".story").innerText();
 
+/** Reads on until a question is open, and returns the button of its first answer. */
+async function firstAnswer(scope) {
+  const first = scope.locator(".story .answers button:enabled").first();
+  await continueUntil(scope, first);
+  return first;
+}
+
+async function continueUntil(scope, wanted) {
+  await scope.locator(".story").waitFor();
+  while (!(await wanted.isVisible())) {
+    // A question takes the place of the button.
+    await Promise.any([wanted.waitFor(), button(scope, "Continue").click()]);
+  }
+}
+
 /** Gives the first answer, and returns what the story says once the run has decided. */
 async function answer(scope) {
-  await scope.locator(".story .answers button").first().click();
+  await (await firstAnswer(scope)).click();
   const verdict = scope.locator(VERDICT);
-  await verdict.or(button(scope, "Continue")).first().waitFor();
-  while (!(await verdict.isVisible())) await button(scope, "Continue").click();
+  await continueUntil(scope, verdict);
   return verdict.innerText();
 }
 
@@ -31,21 +45,29 @@ test("a swarm's story has the same verdict after a reload", async (t) => {
   assert.deepEqual(pageErrors, []);
 });
 
-/** Opens a page with two frames of the same story, and answers in the second one. */
-async function answerInFrame(t) {
+/** Opens a page that has two frames with the same address. */
+async function openFrames(t, fragment) {
   const site = await servePage(t);
   const frame = `<iframe title="Story" width="600" height="600"
-    src="${site}?embed=1&autoplay=0#${STORY}"></iframe>`;
-  const host = await serveHost(t, `<!doctype html><title>A course</title>${frame}${frame}`);
+    src="${site}?embed=1&autoplay=0#${fragment}"></iframe>`;
+  const host = await listen(t, (_, response) => {
+    response.setHeader("Content-Type", "text/html");
+    response.end(`<!doctype html><title>A course</title>${frame}${frame}`);
+  });
   const options = { reducedMotion: "reduce" };
   const { page, pageErrors } = await openMonitoredPage(t, browser, [site, host], options);
   await page.goto(host);
   const [first, second] = [0, 1].map((index) => page.locator("iframe").nth(index).contentFrame());
-  return { page, pageErrors, host, first, second, verdict: await answer(second) };
+  return { page, pageErrors, host, first, second };
+}
+
+async function answerInFrame(t) {
+  const opened = await openFrames(t, STORY);
+  return { ...opened, verdict: await answer(opened.second) };
 }
 
 async function assertUnanswered(frame) {
-  await frame.locator(".story .answers button:enabled").first().waitFor();
+  await firstAnswer(frame);
   assert.equal(await frame.locator(VERDICT).count(), 0);
 }
 
@@ -73,3 +95,15 @@ test("a frame in the same place of another page gets no answers, also after a re
     await page.reload();
     await assertUnanswered(second);
   });
+
+test("a problem in a frame keeps its verdict and tally when the host is reloaded", async (t) => {
+  const { page, first, second } = await openFrames(t, "practice=paxos-value&variant=7");
+  await second.getByRole("radio", { name: "blue" }).check();
+  await button(second, "Check answer").click();
+  await second.getByText("Have another look.").waitFor();
+  await page.reload();
+  await second.getByText("Have another look.").waitFor();
+  await second.getByText("0 of 1 right on the first try").waitFor();
+  await button(first, "Check answer").waitFor();
+  assert.equal(await first.locator(".practice-tally").count(), 0);
+});

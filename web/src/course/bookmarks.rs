@@ -41,7 +41,11 @@ pub(super) fn keep_when_left() {
     static LISTENING: Once = Once::new();
     LISTENING.call_once(|| {
         reload_storage::prepare();
-        EventListener::new(&window(), "pagehide", |_| _ = keep()).forget();
+        let leave = |_: &_| {
+            keep();
+            reload_storage::leave();
+        };
+        EventListener::new(&window(), "pagehide", leave).forget();
     });
 }
 
@@ -74,5 +78,5 @@ pub(super) fn resume(lab: &LabHandle, tour: Option<TourPlace>) {
 pub(super) fn take(tour: Option<TourPlace>) -> Option<Bookmark> {
     let json = reload_storage::take(BOOKMARK_KEY)?;
     let (setting, bookmark) = read_json::<(Setting, Bookmark)>(&json).ok()?;
-    (reload_storage::is_reload() && setting == Setting::at(tour)).then_some(bookmark)
+    (reload_storage::is_from_reload() && setting == Setting::at(tour)).then_some(bookmark)
 }

@@ -1,10 +1,10 @@
 //! The part of the tab's storage that takes a reader's answers across a reload.
 //!
 //! All frames in a tab share that storage, so each has keys of its own, and keeps them only if it
-//! is reloaded. A host thus gets back only what it could already read in the same frame.
+//! or its host is reloaded. A host thus gets back only what it could already read in that frame.
 
 use crate::browser::browser_storage::tab_storage;
-use crate::browser::{history, page_url};
+use crate::browser::page_url;
 use gloo::utils::{document, window};
 use js_sys::{Object, Reflect};
 use std::cell::LazyCell;
@@ -12,16 +12,14 @@ use wasm_bindgen::JsValue;
 
 /// What the keys of all frames begin with.
 pub(super) const FRAME_KEY: &str = "faultline-frame-";
+/// A frame's entry with the length of the tab's history when it was left.
+const LENGTH_NAME: &str = "history";
 
 thread_local! {
-    /// Where the frame was when it opened. By the time that it is left, it may be detached.
-    static FRAME: LazyCell<Frame> = const { LazyCell::new(Frame::open) };
-}
-
-struct Frame {
-    host: String,
-    /// Its index in each of the windows around it. A window does not list those in a shadow tree.
-    position: Option<String>,
+    /// What the keys of this page begin with. By the time that a frame is left, it may be detached.
+    static START: LazyCell<Option<String>> = const {
+        LazyCell::new(|| if page_url::is_framed() { open_frame() } else { Some(String::new()) })
+    };
 }
 
 /// Finds out which frame this is, and drops what another one has left in its place.
@@ -44,41 +42,48 @@ pub(super) fn take(name: &str) -> Option<String> {
     tab_storage()?.remove_item(&key(name)?).ok().and(Some(text))
 }
 
-/// Whether this page was loaded by a reload.
-pub(super) fn is_reload() -> bool {
+/// Whether the entries are from just before a reload. A frame has dropped all others.
+pub(super) fn is_from_reload() -> bool {
+    page_url::is_framed() || is_reload()
+}
+
+fn is_reload() -> bool {
     let kind = window().performance().and_then(|it| get(&get(&it, "navigation")?, "type"));
     kind.is_some_and(|kind| kind == 1)
 }
 
 fn key(name: &str) -> Option<String> {
-    let start = if page_url::is_framed() { FRAME.with(|it| it.key())? } else { String::new() };
-    Some(start + name)
+    START.with(|start| Some([start.as_deref()?, name].concat()))
 }
 
-impl Frame {
-    fn open() -> Self {
-        let origin = || get(&get(&window().location(), "ancestorOrigins")?, "0")?.as_string();
-        let host = origin().unwrap_or_else(|| document().referrer());
-        let frame = Self { host, position: position() };
-        if !is_reload()
-            && let Some((storage, start)) = tab_storage().zip(frame.key())
-        {
-            for name in storage.keys_after(&start) {
-                // A storage that can be read allows this.
-                let _ = storage.remove_item(&[&start, &*name].concat());
-            }
+/// Returns what the keys of this frame begin with, if it can be told from the others.
+fn open_frame() -> Option<String> {
+    let origin = || get(&get(&window().location(), "ancestorOrigins")?, "0")?.as_string();
+    let host = origin().unwrap_or_else(|| document().referrer());
+    let start = [FRAME_KEY, &position()?, " ", &host, "\n"].concat();
+    let (storage, length_key) = (tab_storage()?, [&start, LENGTH_NAME].concat());
+    // A frame is not told that its host was reloaded, but another page would lengthen the history.
+    let is_same_page = storage.get_item(&length_key).ok()? == Some(history_length()?);
+    storage.remove_item(&length_key).ok()?;
+    if !is_reload() && !is_same_page {
+        for name in storage.keys_after(&start) {
+            storage.remove_item(&[&start, &*name].concat()).ok()?;
         }
-        frame
     }
-
-    /// Without a position it is known by its entry in the history, until its host is reloaded.
-    fn key(&self) -> Option<String> {
-        let place = self.position.clone().or_else(|| Some(history::entry()?.0.to_string()))?;
-        Some([FRAME_KEY, &place, " ", &self.host, "\n"].concat())
-    }
+    Some(start)
 }
 
-/// See [`Frame::position`].
+/// Notes where a frame with entries is left. Call it after the last of them is written.
+pub(super) fn leave() -> Option<()> {
+    let has_entries = page_url::is_framed() && !tab_storage()?.keys_after(&key("")?).is_empty();
+    if has_entries { write(LENGTH_NAME, &history_length()?) } else { None }
+}
+
+fn history_length() -> Option<String> {
+    Some(window().history().ok()?.length().ok()?.to_string())
+}
+
+/// The frame's index in each of the windows around it. Those in a shadow tree have none.
 fn position() -> Option<String> {
     let (mut inner, mut position) = (window(), String::new());
     while let Some(outer) = inner.parent().ok()?.filter(|outer| !Object::is(outer, &inner)) {
