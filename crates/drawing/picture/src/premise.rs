@@ -2,7 +2,7 @@
 //! on purpose, the settings that the scenario names, and what the network loses or duplicates.
 //!
 //! The line keeps its height for the whole run. If a reader causes loss in a run without this line,
-//! that is stated beside the count, or else where it covers nothing.
+//! that is stated where it covers nothing, in fewer words if necessary.
 
 use crate::base::canvas::{Align, Canvas};
 use crate::base::font::Font;
@@ -23,6 +23,8 @@ const SHARE_MAX: f32 = 0.25;
 /// A narrower stage has smaller letters in lower plates, which reach so far into its margin.
 const NARROW: f32 = 700.0;
 const INTO_MARGIN: f32 = 4.5;
+/// In how many steps the search for a free place crosses the stage.
+const STEPS: u8 = 16;
 
 /// A statement in its place.
 struct Plate {
@@ -91,26 +93,6 @@ pub(crate) fn draw(
     free_from
 }
 
-/// States the faults of the network in a `line` at the top, of which a count needs `shared` pixels.
-/// No label can take that place from them. Returns where the rest of the line begins.
-pub(crate) fn draw_faults(canvas: &mut Canvas, run: &ShownRun<'_>, line: Rect, shared: f32) -> f32 {
-    let (font, stage, mut faults) = (font_for(line), into_margin(line), statements(run));
-    faults.retain(|it| matches!(it.kind, StatementKind::Fault));
-    // The second try has their short forms.
-    for _ in 0..2 {
-        let plates = plates(&faults, font, stage);
-        if let Some(Plate { rect, .. }) = plates.last()
-            && rect.bottom <= stage.top + HEIGHT
-            && rect.right + GAP + shared <= stage.right
-        {
-            draw_banner(canvas, &plates, font, true);
-            return rect.right + GAP;
-        }
-        faults.iter_mut().for_each(|fault| fault.text = std::mem::take(&mut fault.short));
-    }
-    stage.left
-}
-
 /// When all else is there, draws a premise that is not in the top line where it covers nothing. A
 /// story may have told it already, and a playground has the settings beside the picture.
 pub(crate) fn draw_late(canvas: &mut Canvas, run: &ShownRun<'_>, stage: Rect) {
@@ -129,10 +111,17 @@ pub(crate) fn draw_late(canvas: &mut Canvas, run: &ShownRun<'_>, stage: Rect) {
         statements.retain(|it| matches!(it.kind, StatementKind::Fault));
     }
     let is_top_taken = run.illustration.tally.is_some() || run.has_banner();
-    for plate in plates(&statements, font, stage) {
-        match free_place(canvas, plate.rect.size(), stage, is_top_taken) {
-            Some(rect) => draw_banner(canvas, &[Plate { rect, ..plate }], font, is_top_taken),
-            None => plate.leave_out(canvas),
+    let edges = &[0, STEPS][usize::from(is_top_taken)..];
+    for statement in statements {
+        let mut plate = placed(canvas, &statement, stage, edges);
+        // Outside a story nothing else says that a fault lasts, so it takes any place that is left.
+        if plate.is_none() && run.direction.position.is_none() && !statement.short.is_empty() {
+            let short = Statement { text: statement.short.clone(), ..statement.clone() };
+            plate = placed(canvas, &short, stage, &Vec::from_iter(0..=STEPS));
+        }
+        match plate {
+            Some(plate) => draw_banner(canvas, &[plate], font, is_top_taken),
+            None => plates(&[statement], font, stage).iter().for_each(|it| it.leave_out(canvas)),
         }
     }
 }
@@ -192,13 +181,16 @@ fn draw_banner(canvas: &mut Canvas, plates: &[Plate], font: Font, is_quiet: bool
     canvas.taken.push(frame);
 }
 
-/// The first place along the upper or the lower edge at which a plate covers nothing.
-fn free_place(canvas: &Canvas, size: Point, stage: Rect, is_top_taken: bool) -> Option<Rect> {
-    let spare = stage.size() - size;
-    let along = |y| (0..=16_u8).map(move |step| Point::new(spare.x * f32::from(step) / 16.0, y));
-    let corners = along(0.0).filter(|_| !is_top_taken).chain(along(spare.y));
+/// A statement at the first place where it covers nothing. `rows` count [`STEPS`] from the top.
+fn placed(canvas: &Canvas, statement: &Statement, stage: Rect, rows: &[u8]) -> Option<Plate> {
+    let plate = plates(std::slice::from_ref(statement), font_for(stage), stage).pop()?;
+    let size = plate.rect.size();
+    let step = (stage.size() - size) * (1.0 / f32::from(STEPS));
+    let corner = |x: u8, y: u8| Point::new(step.x * f32::from(x), step.y * f32::from(y));
+    let corners = rows.iter().flat_map(|row| (0..=STEPS).map(move |column| corner(column, *row)));
     let places = corners.map(|it| Rect::at(stage.corners()[0] + it, size));
-    places.filter(|_| spare.x >= 0.0).find(|rect| !covers(canvas, *rect))
+    let rect = places.filter(|_| step.x >= 0.0).find(|rect| !covers(canvas, *rect))?;
+    Some(Plate { rect, ..plate })
 }
 
 /// Messages do not count, or the plate would jump while they pass.

@@ -37,11 +37,7 @@ pub(crate) fn draw(canvas: &mut Canvas, run: &ShownRun<'_>, declared: &Declarati
     }
     let (top, left) =
         if declared.is_story { (line.top, free_from) } else { (line.bottom, Some(stage.left)) };
-    let (Some((text, tint)), Some(mut left)) = (tally, left) else { return };
-    let states_only_faults = premise::is_at_controls(run) || !run.direction.has_premise;
-    if states_only_faults && !declared.is_story && !run.direction.hidden.has("rules") {
-        left = premise::draw_faults(canvas, run, Rect { top, ..stage }, Font::SMALL.width(&text));
-    }
+    let (Some((text, tint)), Some(left)) = (tally, left) else { return };
     let fits = |font: &Font| font.width(&text) <= stage.right - left;
     let font = [Font::TITLE, Font::HEADING].into_iter().find(fits).unwrap_or(Font::SMALL);
     if canvas.fits(&text, font, stage.right - left) {

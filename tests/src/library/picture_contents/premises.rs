@@ -2,7 +2,7 @@
 
 use crate::library::pictures::{go_to, outlines, pointing, texts};
 use crate::support::random_commands::{apply, open};
-use faultline_kernel::Time;
+use faultline_kernel::{NodeId, Time};
 use faultline_picture::{Picture, Point, Subject};
 use faultline_scenario::catalogue::protocol_catalogue::PLAYGROUND;
 use faultline_scenario::{Input, Scenario, library_scenario};
@@ -78,12 +78,15 @@ fn loss_that_the_user_brings_about_moves_no_node_either() {
 }
 
 #[test]
-fn loss_in_a_playground_stays_stated_beside_the_count() {
+fn loss_in_a_playground_stays_stated_while_other_notes_come_and_go() {
     let scenario = library_scenario("rumour", PLAYGROUND).expect("it is in the library");
     let mut session = open(&scenario);
     apply(&mut session, Command::Intervene(Input::Loss { ppm: 400_000 }));
     for millis in (0..1_500).step_by(50) {
         go_to(&mut session, Time(millis * 1_000 + 1));
+        if millis == 500 {
+            apply(&mut session, Command::Intervene(Input::cut(&[vec![NodeId(0), NodeId(1)]])));
+        }
         for size in [LAPTOP, Point::new(360.0, 320.0)] {
             let picture = describe::picture_with(&session, &pointing(&session), Figures::ALL, size);
             let stated = premise(&picture);

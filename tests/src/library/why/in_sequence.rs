@@ -79,7 +79,11 @@ fn a_reply_that_a_node_did_not_wait_for_arrives_after_its_next_messages_have_lef
     let played = in_sequence(Played::story("paxos", "two-phases"));
     let (log, arrows) = (played.run.log(), arrows(&picture(&played, &[], LONG)));
     let mut late_replies = 0;
-    for reply in &arrows {
+    let is_promise = |arrow: &&Arrow| {
+        let kind = log.get(arrow.send).map(|record| usize::from(record.subkind()));
+        kind.is_some_and(|kind| played.run.about().messages[kind].id == "promise")
+    };
+    for reply in arrows.iter().filter(is_promise) {
         let mut events = (0..).zip(log.iter_from(0));
         let arrival =
             events.find(|(_, it)| it.kind() == EventKind::Deliver && it.cause == reply.send);
@@ -88,7 +92,8 @@ fn a_reply_that_a_node_did_not_wait_for_arrives_after_its_next_messages_have_lef
         let is_before =
             |it: &&Arrow| it.send < arrival && log.get(it.send).map(|it| it.node) == receiver;
         for sent in arrows.iter().filter(is_before) {
-            assert!(sent.ends[0] < reply.ends[1], "{} arrives after {}", reply.send, sent.send);
+            let gap = reply.ends[1] - sent.ends[0];
+            assert!(gap > 20.0, "{} arrives {gap} after {}", reply.send, sent.send);
             late_replies += usize::from(reply.send < sent.send);
         }
     }

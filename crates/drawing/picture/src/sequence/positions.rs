@@ -15,6 +15,9 @@ use std::collections::BTreeMap;
 pub(super) const INSET: f32 = 8.0;
 /// The space before an event that no arrow leads to, and on both sides of a step or a fault.
 const PAUSE: f32 = 14.0;
+/// How far behind the start of its receiver's own messages a reply arrives at least. Any nearer, it
+/// would seem to have caused them.
+const LATE: f32 = 28.0;
 /// How much longer a message is for each lane that it passes, and for how many at most.
 const HOP_PER_LANE: f32 = 7.0;
 const HOP_LANES_MAX: usize = 16;
@@ -98,6 +101,8 @@ pub(super) struct Positions<'a> {
     /// For each lane, where its last event ends, and where its last words do.
     busy: Vec<f32>,
     written: Vec<f32>,
+    /// For each lane, from where on a reply can arrive.
+    listening: Vec<f32>,
     /// For each lane, the width of the words of its latest bar.
     words: Vec<f32>,
 }
@@ -123,6 +128,7 @@ impl<'a> Positions<'a> {
             length: 0.0,
             busy: lanes.clone(),
             words: lanes.clone(),
+            listening: lanes.clone(),
             written: lanes,
         };
         let contents = contents(sequence, columns, style, width - 3.0 * INSET);
@@ -159,8 +165,9 @@ impl<'a> Positions<'a> {
                 right = fit(right, needed);
             }
             for arrow in leaving {
-                let busy = &mut positions.busy[sequence.arrows[arrow].from];
-                *busy = busy.max(right + positions.delays[arrow]);
+                let lane = sequence.arrows[arrow].from;
+                positions.busy[lane] = positions.busy[lane].max(right + positions.delays[arrow]);
+                positions.listening[lane] = positions.busy[lane] + LATE;
                 positions.length = positions.length.max(right + positions.hops[arrow]);
             }
             positions.edges.push([left, right]);
@@ -186,7 +193,9 @@ impl<'a> Positions<'a> {
     fn left_of(&self, sequence: &Sequence, column: &Contents<'_>, least: f32) -> f32 {
         let arrivals = column.arriving.iter().map(|index| {
             let start = self.edges.get(self.columns.of_event(sequence.arrows[*index].start));
-            start.map_or(0.0, |edges| edges[1]) + self.hops[*index]
+            let end = start.map_or(0.0, |edges| edges[1]) + self.hops[*index];
+            let arrow = &sequence.arrows[*index];
+            if arrow.is_reply { end.max(self.listening[arrow.to]) } else { end }
         });
         let own = column.lanes.iter().map(|lane| self.busy[*lane] + INSET);
         let words = column.items.iter().map(|(lane, _)| self.written[*lane]);
