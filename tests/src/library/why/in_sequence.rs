@@ -130,7 +130,7 @@ fn the_causes_are_the_bold_arrows_and_the_table_names_them() {
 fn causes_that_are_out_of_sight_are_shown_alone() {
     let mut scenario = start("raft");
     let loaded = r#"{"format": 1, "protocol": "raft", "version": 3, "seed": 1,
-        "workload": {"every_us": 40000}}"#;
+        "load": {"every_us": 40000}}"#;
     scenario.workload = faultline_scenario::Scenario::from_json(loaded).expect("valid").workload;
     let busy = Played::until(scenario, super::END);
     let duel = Played::story("paxos", "duelling-proposers");

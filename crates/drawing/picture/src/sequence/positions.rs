@@ -72,6 +72,11 @@ impl Contents<'_> {
         self.is_line && self.items.is_empty() && self.lanes.is_empty()
     }
 
+    /// Whether messages arrive in it, and nothing comes of that.
+    fn has_only_arrivals(&self) -> bool {
+        !self.arriving.is_empty() && self.items.is_empty() && self.leaving.is_empty()
+    }
+
     fn width(&self) -> f32 {
         let mut widths = BTreeMap::<usize, f32>::new();
         for (lane, item) in &self.items {
@@ -142,7 +147,7 @@ impl<'a> Positions<'a> {
                 (true, true) => start + width + INSET,
             }
         };
-        let mut least = 0.0;
+        let (mut least, last_action) = (0.0, last_action(&contents));
         for (index, column) in contents.into_iter().enumerate() {
             let left = positions.left_of(sequence, &column, least);
             let left = match index {
@@ -150,6 +155,11 @@ impl<'a> Positions<'a> {
                 // The line of the last step gets no band of its own.
                 _ if is_cut && index + 1 == widths.len() && column.is_only_line() => {
                     let band = ((left - PAUSE - INSET) / width).floor().max(0.0);
+                    left.min((band + 1.0) * width - INSET)
+                }
+                // Nor do the late replies before it.
+                _ if is_cut && index > last_action => {
+                    let band = (positions.edges[last_action][1] / width).floor();
                     left.min((band + 1.0) * width - INSET)
                 }
                 _ => fit(left, widths[index]),
@@ -246,6 +256,12 @@ impl<'a> Positions<'a> {
         let gap = if column.arriving.is_empty() { 2.0 } else { INSET };
         passed.map(|lane| self.busy[lane] + 2.0).fold(left + gap, f32::max)
     }
+}
+
+/// The index of the last column with more than arrivals, not counting the line of a last step.
+fn last_action(contents: &[Contents<'_>]) -> usize {
+    let count = contents.len() - usize::from(contents.last().is_some_and(Contents::is_only_line));
+    contents[..count].iter().rposition(|column| !column.has_only_arrivals()).unwrap_or(0)
 }
 
 /// Messages that one handler sends to one node leave one after the other, so that each has a label
