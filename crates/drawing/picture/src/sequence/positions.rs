@@ -138,15 +138,7 @@ impl<'a> Positions<'a> {
         };
         let contents = contents(sequence, columns, style, width - 3.0 * INSET);
         let widths: Vec<f32> = contents.iter().map(Contents::width).collect();
-        let fit = |x: f32, needed: f32| {
-            let start = (x / width).floor() * width;
-            let is_over = x + needed + INSET > start + width && x > start + 2.0 * INSET;
-            match (is_cut, is_over) {
-                (false, _) => x,
-                (true, false) => x.max(start + INSET),
-                (true, true) => start + width + INSET,
-            }
-        };
+        let fit = |x: f32, needed: f32| if is_cut { within_band(x, needed, width) } else { x };
         let (mut least, last_action) = (0.0, last_action(&contents));
         for (index, column) in contents.into_iter().enumerate() {
             let left = positions.left_of(sequence, &column, least);
@@ -256,6 +248,13 @@ impl<'a> Positions<'a> {
         let gap = if column.arriving.is_empty() { 2.0 } else { INSET };
         passed.map(|lane| self.busy[lane] + 2.0).fold(left + gap, f32::max)
     }
+}
+
+/// The first position from `x` on that has the `needed` space in a band of this width.
+fn within_band(x: f32, needed: f32, width: f32) -> f32 {
+    let start = (x / width).floor() * width;
+    let is_over = x + needed + INSET > start + width && x > start + 2.0 * INSET;
+    if is_over { start + width + INSET } else { x.max(start + INSET) }
 }
 
 /// The index of the last column with more than arrivals, not counting the line of a last step.
