@@ -110,14 +110,14 @@ class Walk {
 }
 
 async function takeTours(walk) {
-  await walk.open("tour=raft&chapter=5", ".tools > .tool");
-  await walk.press(".tools > .tool", ".tool-hint");
   await walk.open("tour=raft", ".tour-card");
   for (const tour of ["paxos", "gossip"]) {
     await walk.open(`tour=${tour}&chapter=2`, ".tour-card");
     await walk.answerQuestion();
   }
   await walk.visitTabs();
+  await walk.open("tour=raft&chapter=5", ".tools > .tool");
+  await walk.press(".tools > .tool", ".tool-hint");
 }
 
 async function readStories(walk) {
