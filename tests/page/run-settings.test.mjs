@@ -152,7 +152,7 @@ test("a node that is selected can be slow alone", async (t) => {
     (input) => input.value === "200", await longest.elementHandle());
   const all = user.page.getByRole("group", { name: "Network" });
   const usual = all.getByRole("spinbutton", { name: "shortest latency of messages" });
-  assert.equal(await usual.inputValue(), "5");
+  assert.equal(await usual.inputValue(), "10");
   await user.press("Remove these settings");
   await user.button("Remove these settings").waitFor({ state: "hidden" });
   assert.equal(await longest.inputValue(), "15");

@@ -67,8 +67,6 @@ const pauseAfter = (page, cycle) => page.waitForFunction((cycle) => {
 test("a swarm runs with other settings", async (t) => {
   const { page, pageErrors } = await open(t, "ten-thousand");
   const settings = await openTab(page, "Setup");
-  await settings.getByRole("slider", { name: "Nodes" }).waitFor();
-  await settings.getByText("Exact values").click();
   const sites = settings.getByRole("spinbutton", { name: "nodes", exact: true });
   await sites.fill("2000000");
   await page.keyboard.press("Tab");
@@ -77,10 +75,21 @@ test("a swarm runs with other settings", async (t) => {
   await sites.fill("400");
   await page.keyboard.press("Tab");
   await waitForNodes(page, 400);
-  assert.ok(await sites.isVisible(), "its group stays open");
   await page.goBack();
   await waitForNodes(page, 10_000);
   assert.deepEqual(pageErrors, []);
+});
+
+test("a swarm's story has the sliders, and a changed field stays in its open group", async (t) => {
+  const { page } = await open(t, "ten-thousand", { query: "autoplay=0" });
+  const settings = await openTab(page, "Setup");
+  await settings.getByRole("slider", { name: "Nodes" }).waitFor();
+  await settings.getByText("Exact values").click();
+  const sites = settings.getByRole("spinbutton", { name: "nodes", exact: true });
+  await sites.fill("4000");
+  await sites.press("Enter");
+  await waitForNodes(page, 4_000);
+  assert.ok(await sites.and(page.locator(":focus")).isVisible());
 });
 
 const step = async (page, name, clock) => {
