@@ -31,7 +31,7 @@ async function open(t, address = "?autoplay=0") {
 const PAGE_CHUNKS = [
   "playground_panel", "first_playground",
   "dialogs", "concepts", "glossary", "scenario_files", "stage_handling", "link_writer",
-  "figures", "system_pictures",
+  "figures", "system_pictures", "story_reader",
 ];
 /** The files that only one protocol needs, and the program. */
 const ownFiles = (files) =>
@@ -42,7 +42,7 @@ const openPaxos = (page) => openStory(page, "Paxos", "Two phases");
 
 test("a protocol is loaded when one of its scenarios is opened, and the page stays", async (t) => {
   const { page, pageErrors, files } = await open(t);
-  assert.deepEqual(files.filter((name) => !name.startsWith("chunk_")), ["page"]);
+  assert.deepEqual(files.filter((name) => !name.startsWith("chunk_")), ["page", "story_reader"]);
   await openPaxos(page);
   await heading(page, /Two phases/).waitFor();
   assert.deepEqual(ownFiles(files), ["page", "paxos"]);
@@ -100,6 +100,7 @@ test("a tour and a shared run fetch only what they show, together with the progr
   const shared = await sharedPlayground(t, browser, site);
   for (const [link, kilobytes, expected, later = []] of [
     ["#tour=raft", 1_100, ["glossary", "tour", "tour_raft"]],
+    ["#p=raft", 900, ["story_reader"], ["glossary"]],
     ["#tour=commit&chapter=2", 1_350, ["commit", "figures", "glossary", "tour", "tour_commit"]],
     // Once it is built, a playground looks up the title of the concept in its sentence.
     [shared, 1_020, ["first_playground", "playground_panel"], ["glossary"]],

@@ -203,7 +203,7 @@ test("a shared script opens as a story, and a wrong one in the editor", async (t
   const { page, pageErrors, write, text, line, leader, status } = await open(t);
   const share = async () => {
     await button(page, "Share").click();
-    const url = await page.getByRole("dialog").getByRole("textbox").inputValue();
+    const url = await page.getByRole("dialog").getByRole("textbox", { name: /^Link/ }).inputValue();
     await page.keyboard.press("Escape");
     return url;
   };
