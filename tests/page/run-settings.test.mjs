@@ -85,6 +85,16 @@ for (const [width, height] of SIZES.slice(0, 2)) {
   });
 }
 
+test("a group that is opened at the tab's edge comes into sight", async (t) => {
+  const { page } = await openSettings(t, SIZES[0], "Protocol");
+  const group = page.locator(".settings-group").last();
+  await group.locator("summary").click();
+  await page.waitForFunction((group) => {
+    const bottom = (element) => element.getBoundingClientRect().bottom;
+    return bottom(group.children[1]) <= bottom(group.closest(".tab-panel"));
+  }, await group.elementHandle());
+});
+
 test("a story's slider keeps the moment and the focus, and warns only after it", async (t) => {
   const fragment = `${scenarioFragment("one-is-enough", "leaderless")}&t=30000`;
   const user = await PageUser.open(t, browser, await servePage(t), { fragment, story: true });

@@ -5,7 +5,7 @@ use super::find_words::{GlossaryEntry, Piece, entries, split};
 use crate::actions::concepts_page::link;
 use crate::base::node_names::NodeNames;
 use crate::base::words;
-use crate::widgets::shared_widgets::scroll_story_to;
+use crate::widgets::shared_widgets::scroll_into_sight;
 use faultline_kernel::NodeId;
 use yew::prelude::*;
 
@@ -33,7 +33,7 @@ fn Explained(props: &Props) -> Html {
     let shown = use_node_ref();
     use_effect_with(open.is_some(), {
         let shown = shown.clone();
-        move |is_open: &bool| scroll_story_to(shown.cast().filter(|_| *is_open))
+        move |is_open: &bool| scroll_into_sight(shown.cast().filter(|_| *is_open))
     });
     let view = |pieces: &[Piece<'_>], place: usize| match pieces[place] {
         Piece::Plain(text) => match place.checked_sub(1).map(|before| &pieces[before]) {

@@ -12,6 +12,7 @@ use crate::browser::chunk::chunk;
 use crate::browser::mount_page;
 use crate::state::lab_handle::LabHandle;
 use crate::widgets::icons::{Icon, icon};
+use crate::widgets::shared_widgets::scroll_into_sight;
 use faultline_explain::playground::{self, ControlRow};
 use faultline_explain::settings::{
     Setting, SettingRow, SettingScope, SettingUnit, intervention_settings, knob_settings,
@@ -21,6 +22,7 @@ use faultline_explain::settings::{
 use faultline_kernel::NodeId;
 use faultline_scenario::Error;
 use std::sync::Once;
+use web_sys::Element;
 use yew::prelude::*;
 
 /// What the panel is given.
@@ -164,6 +166,7 @@ impl Component for Settings {
                     { for selected.map(|part| self.view_part(ctx, part, !selected_own.is_empty())) }
                 </>
                 { group("page-settings-protocol", rules) }
+                { group("page-settings-break", broken_rules) }
                 { group("page-settings-network", network) }
                 if let Some((None, reason)) = &self.refused {
                     <p class="refused" role="alert">{ reason }</p>
@@ -171,7 +174,6 @@ impl Component for Settings {
                 <>{ for own.into_iter().map(|part| self.view_part(ctx, part, true)) }</>
                 { group("page-settings-others", others) }
                 { group("page-settings-interventions", interventions) }
-                { group("page-settings-break", broken_rules) }
                 <p class="secondary-text no-settings">{ words::plain("page-settings-none") }</p>
             </section>
         }
@@ -258,8 +260,13 @@ impl Settings {
         }
         let group = title.to_owned();
         let onclick = ctx.link().callback(move |_: MouseEvent| Msg::FindGroup(group.clone()));
+        // A group that the reader opens at the tab's edge would seem to be empty.
+        let ontoggle = |event: Event| {
+            let is_opened = |group: &Element| group.matches("[open]:focus-within") == Ok(true);
+            scroll_into_sight(event.target_dyn_into().filter(is_opened));
+        };
         html! {
-            <details class="settings-group" aria-label={title.to_owned()}
+            <details class="settings-group" aria-label={title.to_owned()} {ontoggle}
                 open={self.is_filtered()}>
                 <summary>{ title }{ icon(Icon::Chevron) }</summary>
                 <>{ for rows.into_iter().map(|(key, row)| self.view_row(ctx, key, row)) }</>

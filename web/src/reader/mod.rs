@@ -14,7 +14,7 @@ pub(crate) use buttons::{Button, STOPPING_MS};
 use crate::actions::user_actions::UserAction;
 use crate::base::node_names::NodeNames;
 use crate::base::words;
-use crate::widgets::shared_widgets::scroll_story_to;
+use crate::widgets::shared_widgets::scroll_into_sight;
 use buttons::use_just_changed;
 use faultline_session::captions::Telling;
 use web_sys::Element;
@@ -108,7 +108,7 @@ pub(crate) fn Reader(props: &Props) -> Html {
             let Some(card) = card.cast::<Element>() else { return };
             card.set_scroll_top(0);
             for selector in [AWAITED, TASK_BUTTON] {
-                scroll_story_to(card.query_selector(selector).ok().flatten());
+                scroll_into_sight(card.query_selector(selector).ok().flatten());
             }
         }
     });

@@ -85,13 +85,11 @@ pub(crate) fn scroll_to_line(list: &NodeRef, selector: &str) {
     }
 }
 
-/// Scrolls the story so that this part of it can be seen, as far as it fits.
-pub(crate) fn scroll_story_to(part: Option<Element>) {
+/// Scrolls the story or the tab so that this part of it can be seen, as far as it fits.
+pub(crate) fn scroll_into_sight(part: Option<Element>) {
     let Some(part) = part else { return };
-    let Ok(Some(list)) = part.closest(".caption-texts, .story-steps, .tour-card, .figure-caption")
-    else {
-        return;
-    };
+    let lists = ".caption-texts, .story-steps, .tour-card, .figure-caption, .tab-panel";
+    let Ok(Some(list)) = part.closest(lists) else { return };
     let (seen, wanted) = (list.get_bounding_client_rect(), part.get_bounding_client_rect());
     let below = (wanted.bottom() - seen.bottom()).min(wanted.top() - seen.top());
     if below > 0.0 {
