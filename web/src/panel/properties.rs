@@ -56,7 +56,9 @@ fn property(props: &Props, row: PropertyRow) -> Html {
     html! {
         <li {class}>
             <details>
-                <summary>{ row.name }<span>{ words::plain(state) }</span></summary>
+                <summary data-statement={row.statement.clone()}>
+                    { row.name }<span>{ words::plain(state) }</span>
+                </summary>
                 <p>{ row.statement }</p>
                 <p class="source">{ row.source }</p>
             </details>
