@@ -3,6 +3,7 @@
 use super::address::{Address, length_warning, use_address};
 use super::frame::{Frame, reach_warning};
 use super::pane::{checkbox, folded};
+use super::run::edit_button;
 use super::{CopyField, FormProps};
 use crate::base::words;
 use crate::browser::page_url;
@@ -52,7 +53,7 @@ pub(super) fn EmbedForm(props: &FormProps) -> Html {
             <CopyField label={words::plain(target.labels[1])} {text} rows=2 />
             { reach_warning() }
             { length_warning(&url) }
-            if run.is_some() {
+            if let Some(run) = &run {
                 <div class="choice-row">
                     { moment_option }
                     if is_figure && !*only_play && !offered.is_empty() {
@@ -64,6 +65,7 @@ pub(super) fn EmbedForm(props: &FormProps) -> Html {
                             }
                         </div>
                     }
+                    { edit_button(run, &props.send) }
                     { folded(more) }
                 </div>
             }

@@ -57,18 +57,21 @@ pub(super) struct RunProps {
     pub(super) form: FormProps,
 }
 
-impl RunProps {
-    /// The button that opens the run in the editor, if that is possible.
-    pub(super) fn edit_button(&self) -> Html {
-        if !self.run.can_be_written() {
-            return Html::default();
-        }
-        html! {
+/// The button that opens the run in the editor, if that is possible.
+pub(super) fn edit_button(run: &Run, send: &Callback<UserAction>) -> Html {
+    html! {
+        if run.can_be_written() {
             <button type="button" class="explain-button"
-                onclick={close_and(&self.form.send, UserAction::WriteDown)}>
+                onclick={close_and(send, UserAction::WriteDown)}>
                 { words::plain("page-share-edit") }
             </button>
         }
+    }
+}
+
+impl RunProps {
+    pub(super) fn edit_button(&self) -> Html {
+        edit_button(&self.run, &self.form.send)
     }
 
     /// In a tour, the note that the form shows only a part of it.
