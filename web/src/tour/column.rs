@@ -14,10 +14,11 @@ use crate::glossary::marked;
 use crate::reader::story::why_button;
 use crate::reader::{Button, Layout, Reader, STOPPING_MS};
 use crate::state::lab_handle::LabHandle;
-use faultline_explain::why::step_has_causes;
+use crate::why::why_panel;
 use faultline_session::captions::{ReaderState, Telling};
 use faultline_session::{Command, TaskState, Tempo};
 use gloo::timers::callback::Timeout;
+use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 /// At this speed, the outcome of a task takes one frame.
@@ -85,12 +86,22 @@ pub(super) fn Column(props: &Props) -> Html {
 }
 
 /// Whether *Why?* has an answer for the caption. It is not worked out in each frame of a motion.
+/// A first step has none, so a tour opens without that chunk.
 #[hook]
 fn use_has_causes(lab: &LabHandle, telling: Option<&Telling>) -> bool {
     let is_moving = telling.is_some_and(|telling| telling.state == ReaderState::Moving);
     let events = (!is_moving).then(|| lab.read(|session| session.timeline().event_count()));
-    let place = (lab.number(), lab.view_version().epoch, telling.map(Telling::step), events);
-    *use_memo(place, |_| lab.read(step_has_causes))
+    let (step, chunk) = (telling.map_or(0, Telling::step), why_panel::loaded());
+    let redraw = use_force_update();
+    use_effect_with(step, move |_| {
+        spawn_local(async move {
+            if step > 0 && chunk.is_none() && why_panel::load().await {
+                redraw.force_update();
+            }
+        });
+    });
+    let place = (lab.number(), lab.view_version().epoch, step, events, chunk.is_some());
+    *use_memo(place, |_| chunk.is_some_and(|chunk| (chunk.step_has_causes)(lab)))
 }
 
 /// Lets the run cut to its next caption, or gives it its usual speed back.

@@ -48,6 +48,8 @@ pub(crate) struct WhyChunk {
     /// Marks the causes in the view *Sequence*, or none if the panel is closed. Returns whether the
     /// stage has to be drawn again.
     pub(crate) mark_causes: fn(&LabHandle, Option<Props>) -> bool,
+    /// Whether there is an answer for the step of a story that is read.
+    pub(crate) step_has_causes: fn(&LabHandle) -> bool,
 }
 
 static PANEL: WhyChunk = WhyChunk {
@@ -60,6 +62,7 @@ static PANEL: WhyChunk = WhyChunk {
     mark_causes: |lab, page| {
         lab.mark_causes(page.as_ref().map(subject::causes).unwrap_or_default())
     },
+    step_has_causes: |lab| lab.read(faultline_explain::why::step_has_causes),
 };
 
 /// To be called before the panel or a [`CodeLine`] is shown.
