@@ -104,7 +104,7 @@ fn a_figure_that_has_no_space_is_reported() {
         assert_eq!(said.code, 0, "{}", said.stderr);
         said.stderr.contains("--size")
     };
-    assert_eq!(["360x300", "1000x600"].map(warns), [true, false]);
+    assert_eq!(["360x200", "360x300", "1000x600"].map(warns), [true, false, false]);
 }
 
 #[test]
