@@ -1,11 +1,14 @@
 // One walk through every mode. The stage keeps its rectangle, and every control can be pressed.
 
 import assert from "node:assert/strict";
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import { test } from "node:test";
 import { COURSE, courseFragment } from "./course-user.mjs";
 import { ENGINES, Tab } from "./engines/tab.mjs";
-import { atNight, serveHost, servePage, slowTest } from "./harness.mjs";
+import { DIST, atNight, serveFolders, servePage, slowTest } from "./harness.mjs";
 import { hiddenControls } from "./hidden-controls.mjs";
+import { temporaryFolder } from "./engines/programs.mjs";
 
 const SCRIPT = encodeURIComponent("raft A B C\nB times out\n> B leads.\n");
 const RECORDING = 'a {"a":1}\nsend\nb {"a":1, "b":1}\nreceive\n';
@@ -220,12 +223,15 @@ for (const [width, height, language] of [
   });
 }
 
-// Its window cannot be as narrow as a phone, so the page is in a frame.
+// Its window cannot be as narrow as a phone, so the page is in a frame. In one of another origin,
+// WebKit would follow the course in a tab of its own.
 slowTest("the same on a phone in WebKit", { skip: ENGINES.WebKit.skip }, async (t) => {
   const tab = await Tab.open("WebKit");
   t.after(() => tab.close());
-  await tab.goto(await serveHost(t, `<!doctype html><title>A phone</title><iframe width="390"
-    height="664" style="border: 0" src="${await servePage(t)}${query("en")}&embed=0"></iframe>`));
+  const folder = await temporaryFolder({ push: (cleanUp) => t.after(cleanUp) });
+  await writeFile(join(folder, "index.html"), `<!doctype html><title>A phone</title>
+    <iframe width="390" height="664" style="border: 0" src="/${query("en")}&embed=0"></iframe>`);
+  await tab.goto(`${await serveFolders(t, { "/phone/": folder, "/": DIST })}phone/`);
   await tab.enterFrame(0);
   await walkThrough(tab);
 });
