@@ -6,19 +6,12 @@ use crate::actions::course_place;
 use crate::actions::tour_place::TourPlace;
 use crate::state::lab_handle::LabHandle;
 use crate::state::shown_run;
-use faultline_analysis::swarm::SwarmSession;
 use faultline_scenario::read_json;
-use faultline_session::{Bookmark, Session};
+use faultline_session::Bookmark;
 use gloo::events::EventListener;
 use gloo::utils::window;
 use serde::{Deserialize, Serialize};
-use std::cell::RefCell;
 use std::sync::Once;
-
-thread_local! {
-    /// The bookmark of the swarm that was drawn last.
-    static OF_SWARM: RefCell<Option<Bookmark>> = const { RefCell::new(None) };
-}
 
 /// Where a story is read. An answer must get neither into homework nor out of it.
 #[derive(PartialEq, Serialize, Deserialize)]
@@ -49,20 +42,11 @@ pub(super) fn keep_when_left() {
     });
 }
 
-/// Notes the bookmark of the swarm that is shown, which lends its session to no one.
-pub(super) fn note_swarm(swarm: &SwarmSession) {
-    OF_SWARM.set(swarm.bookmark());
-    keep_when_left();
-}
-
 fn keep() -> Option<()> {
     // A page that the browser has kept alive may have been left before.
     reload_storage::take(BOOKMARK_KEY);
-    let bookmark = match shown_run::lab() {
-        Some(lab) => lab.read(Session::bookmark),
-        None => OF_SWARM.with_borrow(Clone::clone),
-    };
-    let json = serde_json::to_string(&(Setting::at(shown_run::tour()), bookmark?)).ok()?;
+    let bookmark = shown_run::bookmark()?;
+    let json = serde_json::to_string(&(Setting::at(shown_run::tour()), bookmark)).ok()?;
     reload_storage::write(BOOKMARK_KEY, &json)
 }
 

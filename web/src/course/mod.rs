@@ -176,8 +176,9 @@ async fn load_results() -> bool {
 
 /// The page of a swarm has been drawn. The memory is that of the swarm.
 pub(crate) fn swarm_was_drawn(swarm: &SwarmSession, memory: &Memory) {
+    shown_run::set_swarm(swarm);
     story_results::note_swarm(swarm, memory);
-    bookmarks::note_swarm(swarm);
+    bookmarks::keep_when_left();
 }
 
 /// Goes to what lies after the story in a course, or else before it; `false` if there is nothing.

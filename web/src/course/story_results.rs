@@ -33,12 +33,7 @@ pub(super) fn note_run() {
 /// Looks at the swarm that is shown.
 pub(super) fn note_swarm(swarm: &SwarmSession, memory: &Memory) {
     let (noted, revision) = (memory.get::<Noted>(), swarm.results_revision());
-    let has_advanced = noted.advance_to(revision);
-    // The reader may have come back to it from a run.
-    if has_advanced || shown_run::lab().is_some() {
-        shown_run::set_swarm(swarm);
-    }
-    if has_advanced {
+    if noted.advance_to(revision) {
         note(&noted, shown_run::result().filter(|_| revision > 0));
     }
 }

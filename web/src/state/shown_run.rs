@@ -6,7 +6,7 @@ use crate::state::lab_handle::LabHandle;
 use faultline_analysis::swarm::SwarmSession;
 use faultline_scenario::Scenario;
 use faultline_session::results::story_result;
-use faultline_session::saved;
+use faultline_session::{Bookmark, Session, saved};
 use faultline_teaching::course::{Item, StoryResult};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -20,7 +20,7 @@ enum Shown {
     /// The run unless it is hidden, and the place in a tour at which it was opened.
     Events(Option<LabHandle>, Option<TourPlace>),
     /// A swarm lends its session to no one, so these are copies.
-    Swarm(Rc<(Scenario, Option<StoryResult>)>),
+    Swarm(Rc<(Scenario, Option<StoryResult>, Option<Bookmark>)>),
 }
 
 fn shown() -> Shown {
@@ -34,7 +34,7 @@ pub(crate) fn set(lab: Option<LabHandle>, tour: Option<TourPlace>) {
 
 /// The page shows this swarm.
 pub(crate) fn set_swarm(swarm: &SwarmSession) {
-    SHOWN.set(Shown::Swarm(Rc::new((swarm.scenario(), swarm.story_result()))));
+    SHOWN.set(Shown::Swarm(Rc::new((swarm.scenario(), swarm.story_result(), swarm.bookmark()))));
 }
 
 /// The run, unless it is a swarm.
@@ -58,6 +58,14 @@ pub(crate) fn result() -> Option<StoryResult> {
         Some(item) => result.in_item(item),
         None => result,
     })
+}
+
+/// Where its reader is, with their answers.
+pub(crate) fn bookmark() -> Option<Bookmark> {
+    match shown() {
+        Shown::Events(lab, _) => lab?.read(Session::bookmark),
+        Shown::Swarm(copies) => copies.2.clone(),
+    }
 }
 
 /// Its scenario, unless it is a recording.
