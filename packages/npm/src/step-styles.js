@@ -26,19 +26,19 @@ export const VIEWER_STYLES = `:host { position: relative }
   .controls > span { color: var(--soft) }
   .note { font-size: 12px; line-height: 1.1; white-space: normal }
   button { flex: none; display: flex; align-items: center; justify-content: center; font: inherit;
-    min-width: var(--control); height: var(--control); padding: 0 10px 0 4px; cursor: pointer;
+    min-width: var(--control); height: var(--control); padding: 0 8px 0 4px; cursor: pointer;
     border: 1px solid var(--line); border-radius: 8px; background: none; color: inherit }
   button::before { content: ""; width: 5px; height: 5px; margin: 6px; border: solid;
     border-width: 0 0 1px 1px; rotate: 45deg; translate: 2px }
   button:focus-visible { outline: 2px solid #8b5cf6; outline-offset: 2px }
-  .next { flex-direction: row-reverse; padding: 0 4px 0 10px; border-color: transparent;
+  .next { flex-direction: row-reverse; padding: 0 4px 0 8px; border-color: transparent;
     background: #7c3aed; color: #fff; font-weight: 600 }
   .next::before { rotate: 225deg; translate: -2px }
   [aria-disabled=true] { opacity: 0.45; cursor: default }
   @media (pointer: coarse) { .steps { --control: 44px } }
   @container (max-width: 497px) {
-    .captions { min-height: 4.2em; padding-inline: 10px; font-size: 15px }
-    .controls { gap: 6px; padding: 4px 10px 8px calc(18px + max(40px, var(--control))) }
+    .captions { min-height: 4.2em; padding-inline: 8px; font-size: 15px }
+    .controls { gap: 6px; padding: 4px 8px 8px calc(16px + max(40px, var(--control))) }
     .controls button { padding: 0 } button span { display: none } }`;
 
 /**
