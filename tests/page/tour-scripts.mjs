@@ -55,3 +55,6 @@ export async function turnUntil(page, selector) {
     await page.keyboard.press("PageDown");
   }
 }
+
+/** The text of a tour's card, without the button *Why?*, which comes when its chunk has. */
+export const captionOf = async (card) => (await card.innerText()).replace(/\s*Why\?$/, "");

@@ -7,7 +7,9 @@ import { tourLink } from "./page-object.mjs";
 import { browser } from "./shared-browser.mjs";
 import { waitForRedraw } from "./timing.mjs";
 import { openShare } from "./sharing.mjs";
-import { LAST_STEP, TOURS, findScript, resumeAt, scriptsOf, turnUntil } from "./tour-scripts.mjs";
+import {
+  LAST_STEP, TOURS, captionOf, findScript, resumeAt, scriptsOf, turnUntil,
+} from "./tour-scripts.mjs";
 
 const MAIN = ".tour .story-controls .story-continue";
 const PHONE = { viewport: { width: 320, height: 568 }, hasTouch: true, isMobile: true };
@@ -23,11 +25,11 @@ async function open(t, address = "", options = {}, script, step = 0) {
   const card = page.locator(".tour .current");
   /** Does something, and waits until the run has reached another caption. */
   const changed = async (act) => {
-    const before = await card.innerText();
+    const before = await captionOf(card);
     await act();
     await page.waitForFunction((before) =>
       (document.querySelector(".tour .current:is(:not(.dimmed), :has(.done))")?.innerText
-        ?? before) !== before,
+        .replace(/\s*Why\?$/, "") ?? before) !== before,
     before);
   };
   const has = async (selector) => (await page.locator(selector).count()) > 0;
@@ -124,14 +126,14 @@ for (const [tour, input] of NIGHTLY ? AT_NIGHT : BY_DAY) {
 
 test("a tour remembers its step, and Back crosses its scripts", async (t) => {
   const { page, site, card, changed, has } = await open(t, "#tour=raft&chapter=2&from=mail");
-  const first = await card.innerText();
+  const first = await captionOf(card);
   await changed(() => page.keyboard.press("PageDown"));
-  const second = await card.innerText();
+  const second = await captionOf(card);
   await page.goto(`${site}?theme=dark#tour=raft`);
-  assert.equal(await card.innerText(), second);
+  assert.equal(await captionOf(card), second);
   assert.deepEqual(await axeViolations(page), []);
   await changed(() => page.keyboard.press("PageUp"));
-  assert.equal(await card.innerText(), first);
+  assert.equal(await captionOf(card), first);
   await changed(() => page.locator(".story-back").click());
   await page.waitForURL(/chapter=1$/);
   // Its question was passed over, and can still be answered.

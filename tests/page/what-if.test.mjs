@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { axeViolations, openMonitoredPage, servePage } from "./harness.mjs";
 import { browser } from "./shared-browser.mjs";
-import { findScript, turnUntil } from "./tour-scripts.mjs";
+import { captionOf, findScript, turnUntil } from "./tour-scripts.mjs";
 
 const PHONE = { viewport: { width: 320, height: 568 }, hasTouch: true, isMobile: true };
 
@@ -19,7 +19,7 @@ async function open(t, address, options = {}) {
   const button = (name) => page.getByRole("button", { name, exact: true });
   /** All that a what-if must leave as it was. */
   const step = async () => [
-    await card.innerText(),
+    await captionOf(card),
     await page.locator(".node-button").evaluateAll((all) => all.map((it) => it.ariaLabel)),
     await page.evaluate(() =>
       Object.entries(localStorage).filter(([key]) => /tour|progress/.test(key)).sort()),
